@@ -2,11 +2,13 @@
  * Writes a page for each command into `reference/commands`, and one about all of them. They are made of the tables
  * that `--help` prints. An option that several commands share is explained on one page.
  */
+
 import type { Command } from "../../model/cli/options/command.ts";
 import { type Option, optionHead, optionText } from "../../model/cli/options/options.ts";
 import { commonOptions, ending, purpose } from "../../model/cli/overview.ts";
 import { commands } from "../../model/cli/run.ts";
 import { capitalize } from "../../model/output/pages/markdown.ts";
+import { aliasSection } from "./aliases.ts";
 import { origin } from "./invariants/subjects.ts";
 import { definitions, escaped } from "./typedoc/html.ts";
 
@@ -38,6 +40,8 @@ ${definitions(listed)}
 ${definitions(commonOptions.map(([option, words]) => ({ term: code(option), text: prose(words) })))}
 
 ${paragraph(`A command's --help --all has further examples. ${ending}`)}
+
+${aliasSection}
 `;
 }
 

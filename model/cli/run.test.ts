@@ -86,11 +86,13 @@ test("claims are listed with all their details", async () => {
     `
 hasty  Hasty. It cannot wait.
 
-  at most one leads                                                       always
+  at most one leads
     At most one process leads at any time.
     □ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q
-    claimed    calm; leader crash
-    witness    somebody leads: A process leads.`.slice(1),
+    kind       safety: checked in every reachable state
+    promised   without faults; under leader crash
+    witness    not tested unless “somebody leads” can happen. A process leads.
+    select     --claim at-most-one-leads`.slice(1),
   );
 });
 

@@ -2,6 +2,7 @@
 
 import type { StepError } from "../checker/index.ts";
 import { InputError } from "../checker/util/errors.ts";
+import { findAlgorithmName } from "../output/text/aliases.ts";
 import { abridge, insteadOf, printable } from "../output/text/words.ts";
 import type { Command, Context } from "./options/command.ts";
 import { unexpected } from "./process/last-resort.ts";
@@ -78,8 +79,10 @@ async function dispatch(args: readonly string[], context: Context): Promise<Exit
   }
   const isNamed = first !== undefined && !first.startsWith("-");
   const name = first === "help" ? rest[0]! : isNamed ? first : "matrix";
-  const ownArgs = first === "help" ? ["--help"] : isNamed ? rest : args;
+  const typed = first === "help" ? ["--help"] : isNamed ? rest : args;
   const command = await commandNamed(name, context);
+  const { withOfficialNames } = await import("./options/official-names.ts");
+  const ownArgs = withOfficialNames(command, typed, context.algorithms);
   if (isHelp) {
     const { asksForHelp, helpOf } = await import("./options/command.ts");
     // After `--`, the same word is an argument.
@@ -94,9 +97,10 @@ async function dispatch(args: readonly string[], context: Context): Promise<Exit
 async function commandNamed(name: string, { algorithms }: Context): Promise<Command> {
   if (Object.hasOwn(commands, name)) return commands[name]!();
   const { isPath } = await import("./load/load.ts");
+  const subject = isPath(name) ? name : findAlgorithmName(name, algorithms);
   const remedy =
-    Object.hasOwn(algorithms, name) || isPath(name)
-      ? `To check it: interregnum check ${name}`
+    subject !== undefined
+      ? `To check it: interregnum check ${subject}`
       : `${insteadOf(name, Object.keys(commands), "commands")} See interregnum --help.`;
   throw new InputError("command-unknown", `there is no command “${name}”\n${remedy}`);
 }

@@ -3,6 +3,7 @@
 import { always, everyStep, type Need, type StateClaim, type StepClaim, sometimes } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
 import { type Crisis, everythingBut } from "../crisis.ts";
+import { titled } from "../titles.ts";
 import { leads } from "../world.ts";
 import { somebodyLeads } from "./election.ts";
 
@@ -29,6 +30,7 @@ export function highestLeads(under: readonly Crisis[]): StepClaim {
       !leads(after) ||
       world.processes.every(({ status, process }) => status !== "up" || process <= after.process),
     {
+      ...titled("the highest leads", "a new leader outranks all that are up"),
       words: "A process that becomes the leader outranks every other process that is up at that moment.",
       formula: "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ ∀q: up(q) ⇒ q ≤ p",
       under,

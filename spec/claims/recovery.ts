@@ -3,6 +3,7 @@
 import { alwaysEventually, eventuallyAlways, type LivenessClaim, recoverable } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
 import { type Crisis, calm, leaderCrash } from "../crisis.ts";
+import { titled } from "../titles.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type World } from "../world.ts";
 
@@ -25,6 +26,7 @@ export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
   under: readonly Crisis[] = usualPremises,
 ): LivenessClaim<V> {
   return eventuallyAlways<V>("one leads for good", oneLeads, {
+    ...titled("one leads for good", "eventually one leader stays"),
     words: "Some time after the last fault, exactly one process leads for good.",
     formula: "◇□ |{p: leader(p) = p}| = 1",
     under,
@@ -45,6 +47,7 @@ export function oneLeadsAgainAndAgain<V extends Vocabulary = Vocabulary>(
   under: readonly Crisis[] = usualPremises,
 ): LivenessClaim<V> {
   return alwaysEventually<V>("one leads again and again", oneLeads, {
+    ...titled("one leads again and again", "there is one leader infinitely often"),
     words: "After the last fault, exactly one process leads again and again.",
     formula: "□◇ |{p: leader(p) = p}| = 1",
     under,
@@ -61,6 +64,7 @@ export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(
   under: readonly Crisis[] = usualPremises,
 ): LivenessClaim<V> {
   return recoverable<V>("one can lead again", oneLeads, {
+    ...titled("one can lead again", "one leader is always reachable"),
     words: "From every reachable state, a state in which exactly one process leads can still be reached.",
     formula: "AG EF |{p: leader(p) = p}| = 1",
     under,

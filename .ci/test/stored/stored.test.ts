@@ -22,6 +22,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
+import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { isRaftMessage } from "../../../impl/algorithms/raft/index.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { createTabElector } from "../../../impl/hosts/browser/index.ts";
@@ -32,6 +33,7 @@ import { registry } from "../../../model/catalogue/registry.ts";
 import type { Exploration } from "../../../model/checker/index.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { nameAmong } from "../../../model/output/text/claims.ts";
 
 const released = join(import.meta.dirname, "released");
 
@@ -223,9 +225,13 @@ test.each([
       expect(found?.length ?? 17).toBeGreaterThan(16);
       return (found ?? plain.replace(/^(\?2|undecided) .*\n/m, "").split("\n")).sort();
     };
+    // That release printed the names of claims that have a title now.
+    const printed = readFileSync(join(parts, `${name}.txt`), "utf8").replaceAll(/(?<=^✗ )[^:\n]+(?=:)/gm, (claim) =>
+      nameAmong(claim, bullyModel.claims),
+    );
     expect({ ...merged, stdout: results(merged.stdout) }).toMatchObject({
       status,
-      stdout: results(readFileSync(join(parts, `${name}.txt`), "utf8")),
+      stdout: results(printed),
       stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
     });
   },

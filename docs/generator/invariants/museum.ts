@@ -4,7 +4,7 @@ import { type Exhibit, exhibits, findClaim, modelOf, sourcesOf } from "../../../
 import { capitalize, escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
-import { claimInWords } from "../../../model/output/text/claims.ts";
+import { nameClaim } from "../../../model/output/text/claims.ts";
 import { counted } from "../../../model/output/text/words.ts";
 import { findTitle, origin } from "./subjects.ts";
 import { writeDiff } from "./teaching.ts";
@@ -34,7 +34,7 @@ function writeExhibit(exhibit: Exhibit): readonly string[] {
   const { name, title, story, seen, place, ground, scenario, parameters, steps } = exhibit;
   const sources = sourcesOf(exhibit);
   const claim = findClaim(modelOf(place), exhibit.claim);
-  const link = `[${claimInWords(claim.name, claim.kind)}](${place.algorithm}.md#${makeHeadings([claim]).get(claim.name)!.place})`;
+  const link = `[${nameClaim(claim)}](${place.algorithm}.md#${makeHeadings([claim]).get(claim.name)!.place})`;
   const conditions = [
     ...scenarioInWords(scenario).map(escapeText),
     ...(parameters === undefined ? [] : [`parameters ${writeCode(JSON.stringify(parameters))}`]),

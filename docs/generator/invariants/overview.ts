@@ -3,6 +3,7 @@ import { capitalize, writeTable } from "../../../model/output/pages/markdown.ts"
 import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { listLuckyFaults } from "../../../model/output/pages/premises.ts";
 import { listResults, type Result, type Subject } from "../../../model/output/pages/subject.ts";
+import { nameClaim } from "../../../model/output/text/claims.ts";
 import { listed } from "../../../model/output/text/words.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { origin } from "./subjects.ts";
@@ -41,7 +42,7 @@ function listMainClaims(all: readonly Subject[]): string {
     const all = outside.length === 0 ? "all faults" : `all faults but ${listed(outside)}`;
     return [
       `[**${capitalize(title)}**](${file}.md)`,
-      `[${claim.name}](${file}.md#${place})${proof === undefined ? "" : `, [proved](${file}.md#proof)`}`,
+      `[${nameClaim(claim)}](${file}.md#${place})${proof === undefined ? "" : `, [proved](${file}.md#proof)`}`,
       `[${outside.length < within.length ? all : listed(within)}](${file}.md#results)`,
     ];
   });

@@ -11,6 +11,7 @@ import { capitalize, writeList } from "../../../model/output/pages/markdown.ts";
 import type { FindPredicate } from "../../../model/output/pages/predicates.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
 import type { Explained } from "../../../model/output/pages/subject.ts";
+import { nameClaim } from "../../../model/output/text/claims.ts";
 import { vocabulary } from "../../../model/output/text/vocabulary.ts";
 import { counted, listed } from "../../../model/output/text/words.ts";
 import { noRefusedLeaderStays } from "../../../spec/claims/fencing.ts";
@@ -44,7 +45,7 @@ export async function addRecovery(
     teaching: { ...(await gatherTeaching(claim, own)), paper: "The crisis matrix says “recovers” for this." },
     predicate: findPredicate(claim),
     premises: writePremises(row, lesson),
-    evidence: `The formula and the code are the first half of the claim, which commands call “${forGood}”.${row.model.epochs === undefined ? "" : secondHalf}`,
+    evidence: `The formula and the code are the first half of the claim, which reports call “${nameClaim(claim)}”.${row.model.epochs === undefined ? "" : secondHalf}`,
   };
   const parts = recoveryClaims().map(({ name }) => name);
   const others = claims.map((one) => (parts.includes(one.claim.name) ? { ...one, premises: partOfRecovery } : one));

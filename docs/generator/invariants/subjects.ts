@@ -18,6 +18,7 @@ import {
   type Subject,
   type Variant,
 } from "../../../model/output/pages/subject.ts";
+import { nameAmong } from "../../../model/output/text/claims.ts";
 import { counted, listed, plainName } from "../../../model/output/text/words.ts";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
@@ -69,8 +70,9 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
   for (const [i, other] of others.entries()) {
     variants.push(await gatherVariant(other, [row, ...others.slice(0, i)], counterexamples));
   }
-  const headings = makeHeadings(own.claims.map(({ claim }) => claim));
-  const linkTo = (name: string): string => `[${lessons[row.id]?.[name]?.title ?? name}](#${headings.get(name)!.place})`;
+  const claims = own.claims.map(({ claim }) => claim);
+  const headings = makeHeadings(claims);
+  const linkTo = (name: string): string => `[${nameAmong(name, claims)}](#${headings.get(name)!.place})`;
   const links = listed(variants.map(({ title, place }) => `[${title}](#${place})`));
   return {
     ...{ ...own, origin, variants, file: row.id, title: findTitle(row).replace(/^The /, "the ") },

@@ -43,7 +43,7 @@ export async function gatherTeaching(claim: Claim, material: Material): Promise<
       return { words, quotes: quotes.map((quote) => writeExcerpt(findExcerpt(declarations, quote))) };
     });
     const broken = lesson.change && (await gatherBreak(claim, lesson.change, material));
-    return { title: lesson.title, paper: lesson.paper, lines, broken };
+    return { paper: lesson.paper, lines, broken };
   } catch (cause) {
     const where = `the lessons of ${row.id} (docs/generator/invariants/lessons)`;
     throw new Error(`Correct “${claim.name}” in ${where}: ${(cause as Error).message}`, { cause });

@@ -13,7 +13,7 @@ import {
 } from "typedoc";
 import { type Algorithm, registry } from "../../../model/catalogue/registry.ts";
 import { writeNeeds, writePremises } from "../../../model/output/pages/premises.ts";
-import { claimInWords } from "../../../model/output/text/claims.ts";
+import { claimInWords, nameClaim } from "../../../model/output/text/claims.ts";
 import { plainName } from "../../../model/output/text/words.ts";
 import type { Ticks } from "../../../spec/vocabulary.ts";
 import { type Alternative, alternativesOf, propertiesOf } from "./alternatives.ts";
@@ -132,11 +132,16 @@ function claims(name: string, { model }: Algorithm, project: ProjectReflection):
   const page = documentAt(`invariants/${name}.md`, project);
   const rows = model.claims.map((claim) => {
     const { name, kind, words } = claim;
-    const text = claimInWords(name, kind);
+    const text = nameClaim(claim);
     return item(
       page === undefined
         ? text
-        : linkToPlace(page, kind === "sometimes" ? "what-must-happen" : plainName(text), text, project),
+        : linkToPlace(
+            page,
+            kind === "sometimes" ? "what-must-happen" : plainName(claimInWords(name, kind)),
+            text,
+            project,
+          ),
       kind === "sometimes" ? words : `${words} ${writePremises(claim)}${writeNeeds(claim)}`,
     );
   });

@@ -14,6 +14,7 @@
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
+import { identifyClaim } from "../../../spec/titles.ts";
 import { type Findings, searchAllEpochs } from "../all-epochs/index.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
@@ -135,11 +136,11 @@ export class EpochGraphs {
       return own === undefined ? known.find(({ claim }) => claim === name)?.verdict : verdictOn(own.claim);
     };
     const verdicts = found.map(({ claim, liveness, findings: { trackedFields, rises: hasNoEnd } }): Verdict => {
-      const { name, kind, under } = claim;
+      const { kind, under } = claim;
       const notTested = whyNotTested(claim, explored, verdictOf);
       const claimed = isClaimedIn(claim, explored, question.model);
       const tracked = hasNoEnd && trackedFields && { trackedFields };
-      const about = { claim: name, kind, verdict: verdictOn(claim), claimed, under, ...tracked };
+      const about = { ...identifyClaim(claim), kind, verdict: verdictOn(claim), claimed, under, ...tracked };
       return { ...about, decidedBy: "representatives", ...(liveness && { liveness }), ...(notTested && { notTested }) };
     });
     return { search: { ...search, scenario, verdicts }, rises, drifts };

@@ -2,6 +2,7 @@
 
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { identifyClaim } from "../../../spec/titles.ts";
 import { isException } from "../explore/exception.ts";
 import { failedParts } from "../explore/failed-parts.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
@@ -62,7 +63,7 @@ export function replayRuns(
     const steps = trace.steps.length;
     const failed = failedParts(model, scenario, claim, trace);
     found.set(name, {
-      claim: name,
+      ...identifyClaim(claim),
       kind,
       verdict: "violated",
       claimed,

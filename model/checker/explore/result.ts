@@ -27,6 +27,8 @@ export type DecidedBy = "breadth" | "representatives" | "walks" | "diagrams" | "
 /** The result for one claim. */
 export interface Verdict {
   readonly claim: string;
+  /** Set if reports show a title instead of the name. Only built-in claims have one, and it may change in any release. */
+  readonly title?: string;
   readonly kind: Claim["kind"];
   readonly verdict: VerdictName;
   /**

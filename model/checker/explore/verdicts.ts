@@ -2,6 +2,7 @@
 
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { identifyClaim } from "../../../spec/titles.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
 import type { Graph } from "../liveness/state-graph.ts";
@@ -90,7 +91,7 @@ export function resultOf<V extends Vocabulary>(
     const trace = needsTrace ? decider?.trace() : undefined;
     const witnessOf = claims.filter(({ witness }) => witness?.name === claim.name).map(({ name }) => name);
     const verdict: Verdict = {
-      claim: claim.name,
+      ...identifyClaim(claim),
       kind: claim.kind,
       verdict: isLiveness(claim)
         ? (found?.verdict ?? "undecided")

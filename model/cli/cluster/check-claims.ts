@@ -6,6 +6,7 @@ import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { identify } from "../../../spec/copies.ts";
 import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
+import { identifyClaim } from "../../../spec/titles.ts";
 import { dropUndefined } from "../../../spec/values.ts";
 import type { Cluster, Configuration, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Faults, StepView, View, World } from "../../../spec/world.ts";
@@ -14,6 +15,7 @@ import { findLeadershipProblem } from "../../checker/semantics/contract.ts";
 import { eventOf } from "../../checker/semantics/step-action.ts";
 import { answered } from "../../checker/state-space/claims.ts";
 import { InputError, ProtocolError, said } from "../../checker/util/errors.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { clusterOf, hasAgreedVoters, type Journal, listOf } from "./logs.ts";
 import type { Merged } from "./merge-logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
@@ -21,6 +23,8 @@ import type { LoggedEvent } from "./replay-log.ts";
 /** The result for a claim. */
 export interface ClaimCheck {
   readonly claim: string;
+  /** What reports show instead of the name. */
+  readonly title?: string;
   readonly kind: Claim["kind"];
   /** `null` if the claim was not checked. */
   readonly isKept: boolean | null;
@@ -77,7 +81,7 @@ export function judged(
   return model.claims
     .filter(({ kind }) => kind !== "sometimes")
     .map((claim): ClaimCheck => {
-      const about = { claim: claim.name, kind: claim.kind };
+      const about = { ...identifyClaim(claim), kind: claim.kind };
       if (isLiveness(claim)) return { ...about, isKept: null, why: "it is about infinite runs" };
       if (!isClaimed(claim, circumstances)) {
         // A lost disk explains two leaders of one epoch, but their writes were not fenced all the same.
@@ -102,7 +106,11 @@ export function judged(
       try {
         const found = new Court(model, configuration, merged, claim).hear();
         const isUnseen = found.isKept === true && isWitnessUnseen(model, configuration, merged, claim);
-        return { ...about, ...found, ...(isUnseen && { why: `its witness “${claim.witness!.name}” was not seen` }) };
+        return {
+          ...about,
+          ...found,
+          ...(isUnseen && { why: `its witness “${nameClaim(claim.witness!)}” was not seen` }),
+        };
       } catch (error) {
         if (error !== looksAtMessages) throw error;
         return {
@@ -163,7 +171,7 @@ export function judgeEpochs(
       (claim.kind === "monotone" && (lists.length === 1 || hasAgreedVoters(lists))) ||
       isLiveness(claim)
         ? judged({ ...model, claims: [claim] }, { processes, parameters }, merged, true)
-        : [{ claim: claim.name, kind: claim.kind, isKept: null, why }],
+        : [{ ...identifyClaim(claim), kind: claim.kind, isKept: null, why }],
     );
 }
 

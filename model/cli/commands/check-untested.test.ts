@@ -73,7 +73,7 @@ describe("a claim is not tested", () => {
 
   test("without a change of the exit status, if it was not asked for by name", async () => {
     const { out, status } = await checking("bully");
-    expect(out).toContain("nobody returns as the leader: not tested: it needs a process that restarts");
+    expect(out).toContain("only the highest returns as the leader: not tested: it needs a process that restarts");
     expect(out.match(/✓/g)).toHaveLength(4);
     expect(status).toBe(0);
   });

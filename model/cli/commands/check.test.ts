@@ -57,15 +57,14 @@ test("an error from a protocol includes the parameters that were set", async () 
   expect(err).toContain('The parameters were: {"patience":0');
 });
 
-test("a claim about what must never happen is shown as such, and can be selected by the name that is shown", async () => {
+test("a claim about what must never happen is shown by its title, and can be selected by each of its names", async () => {
   const args = ["check", "raft-production", "--max-states", "1000", "--claim"];
   for (const name of [
     "a-learner-votes-or-leads-or-a-witness-leads",
     "never: a learner votes or leads, or a witness leads",
+    "learners never vote or lead, and witnesses never lead",
   ])
-    expect((await recorded([...args, name], { algorithms: registry })).out).toContain(
-      "  never: a learner votes or leads",
-    );
+    expect((await recorded([...args, name], { algorithms: registry })).out).toContain("  learners never vote or lead");
 });
 
 test("--trace text also prints the trace to a state that must be seen at least once", async () => {

@@ -186,6 +186,7 @@ export const check: Command = {
   name: "check",
   summary: "Check the claims of an algorithm or of your own protocol",
   usage: "check <algorithm | ./file.ts> [options]",
+  takesAlgorithm: true,
   ...checkHelp,
   options: [
     ["Scenario", scenarioOptions],

@@ -2,9 +2,12 @@
 
 import { type Proof, proofOfClaim } from "../../../proofs/inductive/index.ts";
 import type { Claim } from "../../../spec/claim.ts";
-import { claimInWords } from "../../output/text/claims.ts";
-import { atBothEnds, hanging, padded } from "../../output/text/layout.ts";
-import { printable } from "../../output/text/words.ts";
+import { type Crisis, calm, everythingBut } from "../../../spec/crisis.ts";
+import { findTitle } from "../../../spec/titles.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
+import { nameClaim } from "../../output/text/claims.ts";
+import { hanging, padded } from "../../output/text/layout.ts";
+import { listed, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
@@ -21,8 +24,10 @@ export const claims: Command = {
   name: "claims",
   summary: "List the claims of an algorithm, and their premises",
   usage: "claims [algorithm | ./file.ts] [options]",
+  takesAlgorithm: true,
   description: [
-    "Lists each claim in words and as a formula, with its premises, its source and its witness.",
+    "Lists each claim in words and as a formula, with the faults under which it is promised, its source, and the option of check that selects it.",
+    "A witness is a state that must be reachable. Without it, the claim would hold only because nothing happens.",
     "Without an argument, it lists the claims of all built-in algorithms.",
   ],
   options: [["Options", options]],
@@ -55,9 +60,12 @@ function asJson({ name, title, model, isBuiltIn }: Subject): unknown {
   return { algorithm: name, title, claims };
 }
 
-function claimAsJson({ name, kind, words, formula, under, history, witness, needs, reason, source }: Claim): object {
+function claimAsJson(claim: Claim): object {
+  const { name, kind, words, formula, under, history, witness, needs, reason, source } = claim;
+  const title = findTitle(claim);
   return {
     name,
+    ...(title === undefined ? {} : { title }),
     kind,
     words,
     formula,
@@ -81,31 +89,60 @@ function claimsText({ name, title, line, model, isBuiltIn }: Subject, page: Page
     ...head,
     ...model.claims.flatMap((claim) => [
       "",
-      ...claimLines(claim, isBuiltIn ? proofOfClaim(name, claim.name) : undefined, page),
+      ...claimLines(claim, model.claims, isBuiltIn ? proofOfClaim(name, claim.name) : undefined, page),
     ]),
   ].join("\n");
 }
 
-function claimLines(claim: Claim, proof: Proof | undefined, { width, paint }: Page): readonly string[] {
+/** What each kind of claim demands. */
+const kinds: Readonly<Record<Claim["kind"], string>> = {
+  always: "safety: checked in every reachable state",
+  never: "safety: checked in every reachable state",
+  everyStep: "safety: checked for every step of a process",
+  monotone: "safety: no step of a process may lower a value",
+  sometimes: "reachability: true in at least one reachable state",
+  eventually: "liveness: true at some moment of every fair run",
+  alwaysEventually: "liveness: true infinitely often in every fair run",
+  eventuallyAlways: "liveness: true from some moment on in every fair run",
+  leadsTo: "liveness: in every fair run, a response follows each trigger",
+  recoverable: "liveness: from every reachable state, it can still become true",
+};
+
+/** @param all - the claims of the model, to find a short name that selects only this one */
+function claimLines(claim: Claim, all: readonly Claim[], proof: Proof | undefined, page: Page): readonly string[] {
+  const { width, paint } = page;
   const { name, kind, words, formula, under, history, witness, needs, reason, source } = claim;
   const facts: readonly (readonly [label: string, text: string | undefined])[] = [
-    [
-      "claimed",
-      under.length === 0 ? "under no crisis: it is only evaluated" : under.map((crisis) => crisis.name).join("; "),
-    ],
+    ["kind", kinds[kind]],
+    ["promised", describePremises(under)],
     ["proved", proof && `for any number of processes: interregnum prove ${proof.link.specification.name}`],
-    ["remembers", history?.words],
-    ["witness", witness === undefined ? undefined : `${witness.name}: ${witness.words}`],
-    ["needs", needs?.words],
+    ["history", history && `the checker records ${history.words ?? history.name}`],
+    ["witness", witness && `not tested unless “${nameClaim(witness)}” can happen. ${witness.words}`],
+    ["needs", needs && `not tested without ${needs.words}`],
     ["reason", reason],
     ["source", source],
+    ["select", writeClaimOption(name, all)],
   ];
   return [
-    ...atBothEnds(`  ${paint("bold", printable(claimInWords(name, kind)))}`, paint("dim", kind), width),
+    ...hanging("  ", paint("bold", printable(nameClaim(claim))), width),
     ...hanging("    ", printable(words), width),
     ...hanging("    ", printable(formula), width),
     ...facts.flatMap(([label, text]) =>
       text === undefined ? [] : hanging(`    ${paint("dim", padded(label, 11))}`, printable(text), width),
     ),
   ];
+}
+
+/** The crises under which a claim is promised, such as `without faults; under leader crash or partition`. */
+function describePremises(under: readonly Crisis[]): string {
+  if (under.length === 0) return "never: it is only evaluated";
+  const everything = everythingBut()[0]!.name;
+  const names = under.map(({ name }) => String(name));
+  const broad = names.filter((name) => name.startsWith(everything));
+  const single = names.filter((name) => name !== calm.name && !broad.includes(name));
+  return [
+    ...(names.includes(calm.name) ? ["without faults"] : []),
+    ...broad.map((name) => name.replace(everything, "under all faults").replace(" but ", " except ")),
+    ...(single.length === 0 ? [] : [`under ${listed(single, "or")}`]),
+  ].join("; ");
 }

@@ -25,7 +25,7 @@ test("has a line for every algorithm on every graph, and a command for each viol
   expect(livelock).toContain(" --bound held=4 --recovers");
   const run = await recorded(livelock!.split(" "), { algorithms });
   expect(run.out.replaceAll(/\s+/g, " ")).toMatch(
-    /✗ one leads again and again: violated: a loop of \d+ steps after \d+ steps/,
+    /✗ there is one leader infinitely often: violated: a loop of \d+ steps after \d+ steps/,
   );
 });
 

@@ -12,6 +12,7 @@ import { connectedGraphs, type Graph } from "../../catalogue/graphs.ts";
 import { type Row, rowsOnGraphs as rows } from "../../catalogue/index.ts";
 import { bothWays, InputError } from "../../checker/index.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
+import { nameAmong } from "../../output/text/claims.ts";
 import { hanging, layOutTable, wrapped } from "../../output/text/layout.ts";
 import { linksAsTyped, linksInWords } from "../../output/text/links.ts";
 import { counted, insteadOf, listed } from "../../output/text/words.ts";
@@ -43,6 +44,7 @@ export const connectivity: Command = {
   name: "connectivity",
   summary: "Show who can elect a leader if some links are missing",
   usage: "connectivity [ALGORITHM] [options]",
+  takesAlgorithm: true,
   description: [
     "Explores every placement of the processes on every connected graph of links, without other faults. It counts those in which a leader can be elected, all can follow it, or the main claim is violated, and says how elections end.",
     "Exit status: 0 everything is decided, 2 bad input, 3 not finished.",
@@ -226,7 +228,11 @@ function firstOf(
 
 function brokenLines({ row, placed }: ReturnType<typeof firstOf>[number], width: number): readonly string[] {
   return [
-    ...hanging("✗ ", `${row.id} with ${counted(placed.edges.length, "link")}: “${row.promise}” is violated`, width),
+    ...hanging(
+      "✗ ",
+      `${row.id} with ${counted(placed.edges.length, "link")}: “${nameAmong(row.promise, row.model.claims)}” is violated`,
+      width,
+    ),
     `    ${commandOn(placed, row)} ${writeClaimOption(row.promise, row.model.claims)}`,
   ];
 }

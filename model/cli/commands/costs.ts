@@ -59,6 +59,7 @@ export const costs: Command = {
   name: "costs",
   summary: "Compute the worst-case messages and ticks of an election",
   usage: "costs [ALGORITHM] [options]",
+  takesAlgorithm: true,
   description: [
     "Prints the worst and the best case of an election, until all processes that are up follow one leader, beside the formulas of the literature. A message counts when it is sent.",
     "There is no worst case if costly steps can repeat without end. An unfinished search prints its highest cost with a question mark.",

@@ -1,4 +1,6 @@
 /** `interregnum docs`: writes the page of invariants of a protocol. */
+
+import { findTitle } from "../../../spec/titles.ts";
 import { InputError } from "../../checker/index.ts";
 import { listFailures, listResults, type Subject } from "../../output/pages/subject.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -28,6 +30,7 @@ export const docs: Command = {
   name: "docs",
   summary: "Write a protocol's claims and results as a Markdown page",
   usage: "docs (algorithm | ./file.ts) [options]",
+  takesAlgorithm: true,
   description: [
     "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. For an election, it also shows whether it recovers, as matrix does. The status is 0 if the page was written, whatever it shows. After Ctrl-C it is 3, and the finished faults go to NAME-unfinished.md.",
   ],
@@ -81,7 +84,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
 /** What a reader of the page would ask its author about. */
 function summarize({ claims, examples, explored }: Subject, remedy: string): readonly string[] {
   const refutable = claims.map(({ claim }) => claim);
-  const name = (some: readonly { readonly name: string }[]): string => listed(some.map((one) => `“${one.name}”`));
+  const name = (some: readonly { readonly name: string }[]): string =>
+    listed(some.map((one) => `“${findTitle(one) ?? one.name}”`));
   const violated = [...refutable, ...examples].filter((claim) =>
     listFailures(explored, claim.name).some(({ finding }) => finding.claimed),
   );

@@ -23,6 +23,7 @@ export const explore: Command = {
   name: "explore",
   summary: "Watch and play elections in a browser",
   usage: "explore [algorithm | ./file.ts | trace.json | logs] [options]",
+  takesAlgorithm: true,
   description: [
     "Opens the explorer in your browser. You cause faults or choose each step, and the checker says which claims can still be violated.",
     "Your own protocol is loaded again whenever you save it. In a trace of check, or the logs of run --out, you can continue differently from any step.",

@@ -5,10 +5,15 @@ import { describe, expect, test } from "vitest";
 import { exhibits } from "../../museum/index.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
 
-test("without a name it lists every exhibit with its title, and ends with the command that opens one", async () => {
+test("without a name it lists every exhibit with its systems and its title, and ends with the command that opens one", async () => {
   const { status, out } = await recorded(["museum"]);
   expect(status).toBe(0);
-  for (const { name, title } of exhibits) expect(out.replaceAll(/\s+/g, " ")).toContain(` ${name} ${title} `);
+  const text = out.replaceAll(/\s+/g, " ");
+  expect(text).toContain(" forgetful-leader Hazelcast, NATS, Redpanda: A leader clears its vote ");
+  for (const { name, title, seen } of exhibits) {
+    expect(text).toContain(` ${name} ${seen[0]!.system}`);
+    expect(text).toContain(`: ${title} `);
+  }
   expect(out.split("\n").length).toBeLessThan(2.5 * exhibits.length);
   expect(out.split("\n").at(-1)).toBe(`  npx interregnum museum ${exhibits[0]!.name}`);
 });
@@ -24,6 +29,7 @@ test("with a name it shows the story, the changed lines, both verdicts and the t
   expect(out).toMatch(/✗ as shipped {2}violated in 3 steps \(shortest\)/);
   expect(out).toMatch(/\n {3}3 {2}\S+ {2}.*process 1 receives id \{id 1\} from 2 {2,}leads: 1\n/);
   expect(out).not.toContain("Changed first");
+  expect(out).toMatch(/^lower-id-passed-on .*\n.*The claim “.*”:\n.*corrected.*\n.*as shipped.*\n\n/);
   expect(out).toMatch(/\nlower-id-passed-on .*\n.*The claim “.*”:\n.*corrected.*\n.*as shipped.*\nNext, .*\n.*$/);
 });
 

@@ -15,7 +15,7 @@ import { exampleProtocol } from "./example-protocol.ts";
 import { nameExpectedTable } from "./matrix/matrix-call.ts";
 
 const options = {
-  from: { takes: "word", value: "ALGORITHM", words: "Copy this built-in algorithm, such as raft" },
+  from: { takes: "word", value: "ALGORITHM", names: "algorithm", words: "Copy this built-in algorithm, such as raft" },
   ...helpOption,
 } as const;
 

@@ -62,6 +62,7 @@ export const prove: Command = {
   name: "prove",
   summary: "Prove invariants for any number of processes",
   usage: "prove [proof | file] [options]",
+  takesAlgorithm: true,
   description: [
     "A solver shows that each invariant is true at the start, and that each action preserves it, for any number of processes. The reducer is then compared with its proof on clusters of 1 to 9 processes, and the checker tests the premises and the proved claims.",
     "With a name, it also prints the proof, compares more thoroughly, and names the branches of the reducer that were not taken.",

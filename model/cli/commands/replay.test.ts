@@ -66,7 +66,7 @@ test("an infinite run is replayed, and every screen says which steps repeat", as
   const { status, out } = await recorded(["replay", run], { keys, algorithms: registry });
   expect(status).toBe(0);
   const oneLine = out.replaceAll(/\s+/g, " ");
-  expect(oneLine).toContain("“one leads for good” is violated: a loop of 5 steps after 7 steps");
+  expect(oneLine).toContain("“eventually one leader stays” is violated: a loop of 5 steps after 7 steps");
   expect(out).toContain("step 12 of 12; steps 8 to 12 repeat forever\nn next");
 });
 

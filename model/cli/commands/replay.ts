@@ -3,9 +3,9 @@
 import { dirname, relative, resolve } from "node:path";
 import { livenessKinds } from "../../../spec/claim.ts";
 import { describeChange } from "../../catalogue/earlier/index.ts";
-import { InputError } from "../../checker/index.ts";
+import { InputError, withWitnesses } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { portraitOf } from "../../output/text/states.ts";
 import { counted, printable } from "../../output/text/words.ts";
@@ -38,6 +38,7 @@ const options = {
   model: {
     takes: "word",
     value: "NAME",
+    names: "algorithm",
     words: "The algorithm or file that repeats the steps; by default the one that the trace file names",
   },
   json: { takes: "flag", words: "Print the repeated trace as JSON" },
@@ -73,7 +74,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "replay: the trace file is missing\nName a file that check --trace json has written: interregnum replay raft.json",
     );
   }
-  const { file, trace, difference, earlier } = await openedTrace(path, given.model, context);
+  const { file: read, title, trace, difference, earlier } = await openedTrace(path, given.model, context);
+  const file = { ...read, title };
   const changed = earlier && describeChange(earlier);
   const remark = difference && { ...difference, words: `The protocol has changed: ${difference.words}` };
   const status = difference === null || changed !== undefined ? 0 : 1;
@@ -97,7 +99,7 @@ export async function openedTrace(
   path: string,
   name: string | undefined,
   context: Context,
-): Promise<ReplayedTrace & { readonly file: TraceFile; readonly subject: Subject }> {
+): Promise<ReplayedTrace & { readonly file: TraceFile; readonly subject: Subject; readonly title: string }> {
   const { terminal } = context;
   const absolute = resolve(terminal.directory, path);
   const file = readTrace(readText({ path, absolute, ...traceFiles }), path);
@@ -107,7 +109,9 @@ export async function openedTrace(
   });
   // A trace of `check --recovers` is about a claim that the model itself may not have.
   const { model } = await withFurtherClaims(withRecoveryClaims(subject), file.claims);
-  return { file, subject, ...(subject.isBuiltIn ? openBuiltInTrace : opened)(file, model, path) };
+  const claim = withWitnesses(model.claims).find((one) => one.name === file.claim && one.kind === file.kind);
+  const title = nameClaim(claim ?? { name: file.claim, kind: file.kind });
+  return { file, subject, title, ...(subject.isBuiltIn ? openBuiltInTrace : opened)(file, model, path) };
 }
 
 const traceFiles = {
@@ -123,21 +127,22 @@ function modelFrom({ model }: TraceFile, absolute: string, { directory }: Termin
   return path.startsWith(".") ? path : `./${path}`;
 }
 
-function aboutLines(file: TraceFile, page: Page): readonly string[] {
+/** A trace file, with what reports call its claim. */
+interface TitledFile extends TraceFile {
+  readonly title: string;
+}
+
+function aboutLines(file: TitledFile, page: Page): readonly string[] {
   const circumstances = scenarioInWords(file.scenario).flatMap((part) => hanging("  ", printable(part), page.width));
   return [...headingLines(file, page), ...circumstances];
 }
 
-function headingLines({ protocol, claim, kind, trace }: TraceFile, { width, paint }: Page): readonly string[] {
+function headingLines({ protocol, title, kind, trace }: TitledFile, { width, paint }: Page): readonly string[] {
   const steps = trace.steps.length;
   const length = steps === 0 ? "in the beginning" : `after ${counted(steps, "step")}`;
   const isEndless = livenessKinds.some((endless) => endless === kind);
   const how = isEndless ? breachInWords({ steps, trace }) : `${kind === "sometimes" ? "seen" : "violated"} ${length}`;
-  return hanging(
-    "",
-    `${paint("bold", printable(protocol))}: “${printable(claimInWords(claim, kind))}” is ${how}`,
-    width,
-  );
+  return hanging("", `${paint("bold", printable(protocol))}: “${printable(title)}” is ${how}`, width);
 }
 
 /** The step that a key leads to from step `at` of `last`; `null` if it ends the replay. Other keys stay at the step. */
@@ -167,7 +172,7 @@ export function afterKey(key: string, at: number, last: number): number | null {
 }
 
 async function stepThrough(
-  file: TraceFile,
+  file: TitledFile,
   story: CausalTrace,
   remark: Remark | null,
   terminal: Terminal,
@@ -217,7 +222,7 @@ const clear = "\u001b[2J\u001b[H";
  * @returns the lines, and the number of lines scrolled down, which is limited by the end of the step
  */
 function screenOf(
-  file: TraceFile,
+  file: TitledFile,
   story: CausalTrace,
   remark: Remark | null,
   { at, down }: { readonly at: number; readonly down: number },

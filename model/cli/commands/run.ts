@@ -43,6 +43,7 @@ export const realRun: Command = {
   name: "run",
   summary: "Run an election between real processes, and cause faults",
   usage: "run <algorithm | ./file.ts> [options]",
+  takesAlgorithm: true,
   description: [
     "Starts processes on this machine that elect a leader over TCP, and shows the leader of each epoch.",
     "On a terminal, type the number of a process, then k (kill), r (restart), w (wipe), p (pause or resume) or s (resign). c cuts off all that you chose, h heals, and q quits.",

@@ -28,6 +28,7 @@ export const soak: Command = {
   name: "soak",
   summary: "Test an election between real processes with random faults",
   usage: "soak <algorithm | ./file.ts> [options]",
+  takesAlgorithm: true,
   description: [
     "Kills, pauses and disconnects processes on this machine at random. After each fault one must lead, no epoch may have two leaders, and every logged step must follow the algorithm.",
     "The seed determines the faults. Their exact times depend on the machine.",

@@ -8,7 +8,7 @@ import { describeChange } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { actionInWords } from "../../output/text/actions.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameVerdict } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
 import { abridge, counted, printable } from "../../output/text/words.ts";
@@ -27,6 +27,7 @@ const options = {
   model: {
     takes: "word",
     value: "NAME",
+    names: "algorithm",
     words: "The algorithm or file that repeats the steps; by default the one that the logs name",
   },
   crashed: {
@@ -154,11 +155,11 @@ export function validationLines(
     ...legend,
     ...(hasGaps ? hanging("  gap  ", gapInWords, width) : []),
     "",
-    ...judgements.flatMap(({ claim, kind, trace }) =>
+    ...judgements.flatMap(({ trace, ...about }) =>
       trace === undefined
         ? []
         : [
-            ...hanging("", `How “${printable(claimInWords(claim, kind))}” is violated:`, width),
+            ...hanging("", `How “${printable(nameVerdict(about))}” is violated:`, width),
             "",
             ...traceLines(trace, page),
             "",
@@ -198,9 +199,9 @@ function deviationLines(protocol: string, deviation: Deviation, { width, paint }
   ];
 }
 
-function judgementLines({ claim, kind, isKept, why, trace, skipped = 0 }: Judgement, page: Page): readonly string[] {
+function judgementLines({ isKept, why, trace, skipped = 0, ...about }: Judgement, page: Page): readonly string[] {
   const { width, paint } = page;
-  const name = printable(claimInWords(claim, kind));
+  const name = printable(nameVerdict(about));
   if (why !== undefined) return hanging("  ", `${name}: not tested, since ${why}`, width);
   if (isKept) return hanging(`${paint("green", "✓")} `, `${name}: holds at every step of the logs`, width);
   const steps = counted(skipped + (trace?.steps.length ?? 0), "step");

@@ -11,9 +11,10 @@ import {
   judge,
   type Scenario,
   type Verdict,
+  withWitnesses,
 } from "../../checker/index.ts";
 import { type NamedClaim, writeClaimOption } from "../../output/text/claim-names.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameAmong } from "../../output/text/claims.ts";
 import { hanging, wrapped } from "../../output/text/layout.ts";
 import { quoted } from "../../output/text/shell.ts";
 import { counted, grouped, printable } from "../../output/text/words.ts";
@@ -21,6 +22,7 @@ import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { claimsFrom } from "../options/claims.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
+import { withClaimNames } from "../options/official-names.ts";
 import { type Given, inNameOf, parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
 import {
@@ -71,6 +73,7 @@ export const walks: Command = {
   name: "walks",
   summary: "Look for violations with random walks, in very large models",
   usage: "walks <algorithm | ./file.ts> [options]",
+  takesAlgorithm: true,
   description: [
     "Takes random walks with many seeds. For each violated claim it prints the command that shows the shortest of them.",
     "Exit status: 0 no violation was found (which proves nothing), 1 a claim is violated, 2 bad input, 3 not finished.",
@@ -168,7 +171,7 @@ async function run(typed: readonly string[], context: Context): Promise<ExitStat
           : [
               page.paint("bold", printable(subject.title)),
               ...about,
-              ...linesOf(all, commandFor(args, subject.model.claims), page),
+              ...linesOf(all, subject.model.claims, commandFor(args, subject.model.claims), page),
             ].join("\n"),
       );
       if (all.length < seeds) return 3;
@@ -176,7 +179,9 @@ async function run(typed: readonly string[], context: Context): Promise<ExitStat
       return judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed" ? 1 : 0;
     },
   };
-  return swept(sweep, given, ["walks", ...(context.merged === undefined ? args : typed)], context);
+  const stored =
+    context.merged === undefined ? withClaimNames(options, args, withWitnesses(subject.model.claims)) : typed;
+  return swept(sweep, given, ["walks", ...stored], context);
 }
 
 /** The options for the walks of all seeds. */
@@ -219,6 +224,7 @@ function commandFor(args: readonly string[], claims: readonly NamedClaim[]): (se
 
 function linesOf(
   all: readonly OfSeed[],
+  known: readonly NamedClaim[],
   commandOf: ReturnType<typeof commandFor>,
   { width, paint }: Page,
 ): readonly string[] {
@@ -244,7 +250,7 @@ function linesOf(
     ...claims
       .toSorted((a, b) => Number(isViolated(a)) - Number(isViolated(b)))
       .flatMap(({ verdict: { claim, kind, claimed }, found, steps, seed }) => {
-        const name = printable(claimInWords(claim, kind));
+        const name = printable(nameAmong(claim, known));
         const aside = claimed || kind === "sometimes" ? "" : ", outside its premises";
         if (seed === undefined) {
           const none = kind === "sometimes" ? "it has not happened" : `no violation${aside}`;

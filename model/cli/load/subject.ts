@@ -45,6 +45,13 @@ export async function subjectOf(
       terminal.err(`Not used: ${printable(sentence)}`);
     return { name: model.protocol.name, isBuiltIn: false, loaded, model, title: argument, line: "", bounds: {} };
   }
+  // A row of the matrix, such as `token-ring (bare)`, has claims of its own, which the algorithm would not replace.
+  const [, base = ""] = /^(.+) \(.+\)$/.exec(argument) ?? [];
+  if (Object.hasOwn(algorithms, base))
+    throw new InputError(
+      "algorithm-unknown",
+      `there is no algorithm “${argument}”\nFor a variant of ${base}, write ${base}, and give the parameters with --set. The page invariants/${base}.md lists them.`,
+    );
   const file = statusOf(resolve(terminal.directory, argument), argument);
   const remedy =
     file?.isFile() !== true

@@ -2,6 +2,7 @@
 
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { findTitle } from "../../../spec/titles.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
@@ -10,7 +11,7 @@ import { circumstances, InputError, type Scenario, withWitnesses } from "../../c
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
 import { findClaims, writeClaimOption } from "../../output/text/claim-names.ts";
-import { insteadOf, listed } from "../../output/text/words.ts";
+import { insteadOf, listed, nearest } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
 
 /**
@@ -37,11 +38,17 @@ export function claimsFrom(
         `check: “${typed}” fits ${found.length} claims of ${algorithm}\nGive the full name: ${listed(options, "or")}`,
       );
     }
-    const names = known.map(({ name }) => name);
-    throw new InputError(
-      "claim-unknown",
-      `check: ${algorithm} has no claim “${typed}”\n${insteadOf(typed, names, `claims of ${algorithm}`)}`,
-    );
+    const names = known.map((claim) => findTitle(claim) ?? claim.name);
+    // A slip in a name that has a title.
+    const near =
+      nearest(typed, names) === undefined
+        ? nearest(
+            typed,
+            known.map(({ name }) => name),
+          )
+        : undefined;
+    const remedy = near === undefined ? insteadOf(typed, names, `claims of ${algorithm}`) : `Did you mean "${near}"?`;
+    throw new InputError("claim-unknown", `check: ${algorithm} has no claim “${typed}”\n${remedy}`);
   });
   const wanted = named.length > 0 ? named : model.claims;
   const isPromised = (claim: Claim): boolean =>

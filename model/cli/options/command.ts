@@ -35,6 +35,8 @@ export interface Command {
   readonly summary: string;
   /** The arguments after `interregnum`. */
   readonly usage: string;
+  /** Set if its argument can be a built-in algorithm. The command then gets the official name for an alias. */
+  readonly takesAlgorithm?: true;
   /** What the command does, in paragraphs. */
   readonly description: readonly string[];
   /** The options in groups, each under a title. */
@@ -65,9 +67,13 @@ export const helpOption: { readonly help: { readonly takes: "flag"; readonly sho
  *
  * @throws InputError if an option is wrong
  */
-export function asksForHelp({ name, options }: Command, args: readonly string[]): boolean {
-  const all: Options = Object.fromEntries(options.flatMap(([, group]) => Object.entries(group)));
-  return parsed(name, { ...all, ...helpOption }, Number.POSITIVE_INFINITY, args).given.help;
+export function asksForHelp(command: Command, args: readonly string[]): boolean {
+  return parsed(command.name, { ...joinOptions(command), ...helpOption }, Number.POSITIVE_INFINITY, args).given.help;
+}
+
+/** The options of all groups of a command. */
+export function joinOptions({ options }: Command): Options {
+  return Object.fromEntries(options.flatMap(([, group]) => Object.entries(group)));
 }
 
 /**

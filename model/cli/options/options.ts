@@ -17,6 +17,8 @@ export interface Option {
   /** The placeholder of its value in the help. */
   readonly value?: string;
   readonly choices?: readonly string[];
+  /** What its value names, if that has aliases. */
+  readonly names?: "algorithm" | "crisis";
   /** The lowest number that is allowed; 0 by default. */
   readonly least?: number;
   readonly short?: string;
@@ -59,13 +61,8 @@ export function parsed<O extends Options>(
   readonly typed: readonly (readonly [name: string, value?: string])[];
 } {
   const fail = (code: string, message: string): InputError => new InputError(code, `${command}: ${message}`);
-  const { tokens, positionals } = parseArgs({
-    args: [...args],
-    strict: false,
-    allowPositionals: true,
-    tokens: true,
-    options: Object.fromEntries(Object.entries(options).map(([name, option]) => [name, parseArgsOption(option)])),
-  });
+  const tokens = readTokens(options, args);
+  const positionals = tokens.flatMap((token) => (token.kind === "positional" ? token.value : []));
   const values = new Map<string, string[]>();
   for (const token of tokens) {
     if (token.kind !== "option") continue;
@@ -122,6 +119,19 @@ interface OptionToken {
   readonly value: string | undefined;
   readonly inlineValue: boolean | undefined;
 }
+
+/** Splits the arguments of a command into options and positional arguments. It refuses nothing. */
+export function readTokens(options: Options, args: readonly string[]): Tokens {
+  return parseArgs({
+    args: [...args],
+    strict: false,
+    allowPositionals: true,
+    tokens: true,
+    options: Object.fromEntries(Object.entries(options).map(([name, option]) => [name, parseArgsOption(option)])),
+  }).tokens;
+}
+
+type Tokens = NonNullable<ReturnType<typeof parseArgs>["tokens"]>;
 
 function parseArgsOption({ takes, short }: Option): { type: "string" | "boolean"; multiple: true; short?: string } {
   return { type: takes === "flag" ? "boolean" : "string", multiple: true, ...(short === undefined ? {} : { short }) };

@@ -25,6 +25,7 @@ export const scenarioOptions = {
   crisis: {
     takes: "choice",
     choices: namedCrises.map(({ name }) => plainName(name)) as readonly string[],
+    names: "crisis",
     words: "The crisis to start from",
   },
   nodes: { takes: "number", least: 1, words: "The number of processes; 3 by default" },

@@ -1,13 +1,13 @@
 /** What `check` found in other scenarios than the given one. */
 import type { Decision, Exploration, Scenario, Trial } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameVerdict } from "../../output/text/claims.ts";
 import { counted, printable } from "../../output/text/words.ts";
 import { listChanges } from "./check-command.ts";
 
 /** A sentence for each run that needs more than the given scenario. */
 export function describeRefutations({ trial, scenario: given }: Decision): readonly string[] {
   return (trial?.refutations ?? []).flatMap(({ scenario, verdicts: [verdict] }) => {
-    const name = printable(claimInWords(verdict!.claim, verdict!.kind));
+    const name = printable(nameVerdict(verdict!));
     const flags = flagsFor(scenario, given);
     return flags === "" ? [] : `“${name}” is ${verdict!.kind === "sometimes" ? "seen" : "violated"} with ${flags}.`;
   });

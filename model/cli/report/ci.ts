@@ -1,7 +1,7 @@
 /** Verdicts in the formats that CI systems show. */
 
 import { type Decision, type Exploration, judge, type Verdict } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { claimInWords, nameVerdict } from "../../output/text/claims.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
@@ -105,9 +105,7 @@ export function annotationsOf(
     const { failed } = describeTest(verdict, advice);
     if (failed === undefined) return [];
     const where = file === undefined ? "" : `file=${property(file)},`;
-    return [
-      `::error ${where}title=${property(`${algorithm}: ${claimInWords(verdict.claim, verdict.kind)}`)}::${data(failed)}`,
-    ];
+    return [`::error ${where}title=${property(`${algorithm}: ${nameVerdict(verdict)}`)}::${data(failed)}`];
   });
 }
 

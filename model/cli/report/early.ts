@@ -2,7 +2,7 @@
 
 import type { Claim } from "../../../spec/claim.ts";
 import type { Progress, Trace, Violation } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameAmong } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { counted, printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
@@ -44,11 +44,11 @@ export class EarlyTraces {
     const { claim, steps } = first.violation;
     this.shown.add(claim);
     const { width, paint } = this.#page;
-    const { kind, words } = this.#claims.find(({ name }) => name === claim) ?? {};
+    const { words } = this.#claims.find(({ name }) => name === claim) ?? {};
     return [
       ...hanging(
         "",
-        `${paint("red", `Counterexample to “${printable(claimInWords(claim, kind))}”`)}, ${counted(steps, "step")}${partsInWords(first.violation.failed(first.trace))}`,
+        `${paint("red", `Counterexample to “${printable(nameAmong(claim, this.#claims))}”`)}, ${counted(steps, "step")}${partsInWords(first.violation.failed(first.trace))}`,
         width,
       ),
       ...(words === undefined || words === claim ? [] : hanging("  ", printable(words), width)),

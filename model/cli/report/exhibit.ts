@@ -11,7 +11,7 @@ import {
   type Sources,
   verdictOf,
 } from "../../museum/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
 import { counted } from "../../output/text/words.ts";
@@ -32,7 +32,7 @@ export interface Visit {
 /** The number of unchanged lines around a changed one. */
 const context = 2;
 
-/** The list of exhibits, by algorithm. */
+/** The list of exhibits, by algorithm, each with the systems that had the bug. */
 export function guideText(exhibits: readonly Exhibit[], { width, paint }: Page): string {
   const indent = Math.max(...exhibits.map(({ name }) => name.length)) + 4;
   const algorithms = [...new Set(exhibits.map(({ place }) => place.algorithm))];
@@ -41,11 +41,14 @@ export function guideText(exhibits: readonly Exhibit[], { width, paint }: Page):
       paint("bold", algorithm),
       ...exhibits
         .filter(({ place }) => place.algorithm === algorithm)
-        .flatMap(({ name, title }) => hanging(padded(`  ${name}`, indent), title, width)),
+        .flatMap(({ name, title, seen }) => {
+          const systems = [...new Set(seen.map(({ system }) => system))];
+          return hanging(padded(`  ${name}`, indent), `${systems.join(", ")}: ${title}`, width);
+        }),
     ]),
     "",
     ...wrapped(
-      `${exhibits.length} bugs from real systems and papers. Next, see where one occurred, and how it is found:`,
+      `${exhibits.length} bugs from real systems and papers. Next, read the story of one, and see how it is found:`,
       width,
     ),
     `  npx interregnum museum ${exhibits[0]!.name}`,
@@ -56,15 +59,24 @@ function outcome({ verdict, steps }: Verdict): string {
   return verdict === "violated" ? `violated in ${counted(steps ?? 0, "step")}` : verdict;
 }
 
-/** One exhibit: the story, the changed lines, the scenario, the verdicts and the trace. */
+/**
+ * One exhibit: the verdicts, the story, the changed lines, the scenario and the trace. The verdicts are repeated at the
+ * end, since a terminal shows only that.
+ */
 export function exhibitText({ exhibit, sources, buggy, mended }: Visit, page: Page): string {
   const { width, paint } = page;
-  const { name, title, story, seen, place, ground, scenario, parameters, claim } = exhibit;
+  const { name, title, story, seen, place, ground, scenario, parameters } = exhibit;
   const heading = (text: string): readonly string[] => ["", paint("bold", text)];
   const { trace } = verdictOf(buggy, exhibit);
-  const { kind, words } = claimOf(exhibit);
-  return [
+  const claim = claimOf(exhibit);
+  const summary = [
     ...hanging(`${paint("bold", name)}  `, title, width),
+    ...hanging("  ", `The claim “${nameClaim(claim)}”:`, width),
+    ...(mended === null ? [] : verdictLines("corrected", mended, exhibit, page)),
+    ...verdictLines("as shipped", buggy, exhibit, page),
+  ];
+  return [
+    ...summary,
     ...story.flatMap((paragraph) => ["", ...hanging("  ", paragraph, width)]),
     ...heading("Seen in"),
     ...seen.flatMap(({ system, reference, told }) => hanging(`  ${system}  `, `${reference}: ${told}`, width)),
@@ -76,14 +88,11 @@ export function exhibitText({ exhibit, sources, buggy, mended }: Visit, page: Pa
     ...heading("Scenario"),
     ...scenarioInWords(scenario).flatMap((part) => hanging("  ", part, width)),
     ...(parameters === undefined ? [] : hanging("  parameters: ", inWords(parameters), width)),
-    ...heading(`What catches it: “${claimInWords(claim, kind)}”`),
-    ...hanging("  ", words, width),
+    ...heading(`What catches it: “${nameClaim(claim)}”`),
+    ...hanging("  ", claim.words, width),
     ...(trace === undefined ? [] : ["", ...traceLines(trace, page)]),
     "",
-    ...hanging(`${paint("bold", name)}  `, title, width),
-    ...hanging("  ", `The claim “${claimInWords(claim, kind)}”:`, width),
-    ...(mended === null ? [] : verdictLines("corrected", mended, exhibit, page)),
-    ...verdictLines("as shipped", buggy, exhibit, page),
+    ...summary,
     "Next, draw the counterexample:",
     `  npx interregnum museum ${name} --trace svg --trace-out ${name}.svg`,
   ].join("\n");

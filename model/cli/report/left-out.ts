@@ -232,7 +232,8 @@ export function describeRequests(all: readonly Decision[]): string {
   };
   const results = [...new Set(claims.map(describe))];
   const sentences = results.map((result) => {
-    const which = results.length === 1 ? "what holds" : quoteAll(claims.filter((name) => describe(name) === result));
+    const titles = holding.flatMap(({ claim, title = claim }) => (describe(claim) === result ? title : []));
+    const which = results.length === 1 ? "what holds" : quoteAll([...new Set(titles)]);
     return `For ${which}: ${result}.`;
   });
   const next = Math.min(tried, ...claims.map((name) => countLeast(name, "same") + 1));

@@ -144,10 +144,10 @@ function countLines(result: Exploration, { seconds }: Told, { width, paint }: Pa
 /** The fairness assumptions of the explored runs, each with the claims that depend on it. */
 function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): readonly string[] {
   const claims = new Map<string, string[]>();
-  for (const { claim, liveness } of verdicts) {
+  for (const { claim, title = claim, liveness } of verdicts) {
     if (liveness === undefined || liveness.fairness === null) continue;
     const words = fairnessInWords(liveness.fairness);
-    claims.set(words, [...(claims.get(words) ?? []), `“${printable(claim)}”`]);
+    claims.set(words, [...(claims.get(words) ?? []), `“${printable(title)}”`]);
   }
   if (claims.size === 0) return [];
   const lines = [...claims].flatMap(([words, names]) => hanging("  ", `${words} (${listed(names)})`, width));
@@ -190,7 +190,7 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
       verdict.liveness && !known ? describeIsolatedLeaders(trace, source.scenario, told.model?.store) : [];
     for (const sentence of isolated) lines.push("", ...hanging("  ", sentence, page.width));
     if (staysDown(trace, verdict)) lines.push("", ...hanging("  ", returnsHint, page.width));
-    if (known === undefined) printed.push({ claim, trace });
+    if (known === undefined) printed.push({ claim: verdict.title ?? claim, trace });
   }
   return lines;
 }

@@ -13,7 +13,7 @@ import {
   withWitnesses,
 } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameVerdict } from "../../output/text/claims.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { writtenTrace } from "../../output/trace/file.ts";
 import { traceLines } from "../../output/trace/lines.ts";
@@ -151,7 +151,7 @@ export function renderedTrace(
       if (verdict.liveness !== undefined) {
         throw new InputError(
           "trace-test",
-          `check: --trace test does not work for “${claim}”, which is about infinite runs: a test must end\nUse --trace svg or --trace json, or select a claim about states with --claim.`,
+          `check: --trace test does not work for “${verdict.title ?? claim}”, which is about infinite runs: a test must end\nUse --trace svg or --trace json, or select a claim about states with --claim.`,
         );
       }
       const model = importFrom(subject, base);
@@ -174,10 +174,11 @@ export function renderedTrace(
  * @param name - the name of the algorithm or the exhibit
  */
 export function captionOf(
-  { verdict: { claim, kind }, trace, exploration: { scenario } }: Found,
+  { verdict, trace, exploration: { scenario } }: Found,
   name: string,
   { claims }: Pick<Model, "claims">,
 ): Shown {
+  const { claim, kind } = verdict;
   const is = kind === "sometimes" ? "seen" : "violated";
   const steps = trace.steps.length;
   const how =
@@ -186,9 +187,9 @@ export function captionOf(
       : breachInWords({ steps, trace });
   const words = withWitnesses(claims).find((other) => other.name === claim)?.words ?? claim;
   return {
-    heading: `${printable(name)}: “${printable(claimInWords(claim, kind))}” is ${how}`,
+    heading: `${printable(name)}: “${printable(nameVerdict(verdict))}” is ${how}`,
     about: [...(words === claim ? [] : [words]), ...scenarioInWords(scenario)].map(printable),
-    end: { is, words: `${claimInWords(claim, kind)}: ${is}` },
+    end: { is, words: `${nameVerdict(verdict)}: ${is}` },
   };
 }
 
@@ -212,11 +213,9 @@ export function writeTrace(
 export function choiceInWords([first, ...others]: readonly Found[], { out }: TraceRequest, isRecovery = false): string {
   if (first === undefined)
     return "There is no trace: no claim is violated, and no state that should be seen was found.";
-  const rest = others
-    .filter(({ verdict: { kind } }) => kind !== "sometimes")
-    .map(({ verdict }) => quoted(verdict.claim));
+  const rest = others.filter(({ verdict: { kind } }) => kind !== "sometimes").map(({ verdict }) => quoted(verdict));
   if (out === undefined && rest.length === 0) return "";
-  const trace = `the trace of ${quoted(first.verdict.claim)}`;
+  const trace = `the trace of ${quoted(first.verdict)}`;
   const more =
     rest.length === 0
       ? ""
@@ -224,8 +223,8 @@ export function choiceInWords([first, ...others]: readonly Found[], { out }: Tra
   return `${out === undefined ? `This is ${trace}` : `${out.path} contains ${trace}`}.${more}`;
 }
 
-function quoted(name: string): string {
-  return `“${printable(name)}”`;
+function quoted({ claim, title = claim }: Verdict): string {
+  return `“${printable(title)}”`;
 }
 
 function importFrom({ name, loaded, exported }: Subject, base: string): ModelImport {

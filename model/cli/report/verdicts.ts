@@ -4,7 +4,7 @@ import { type Crisis, covers, hasHazard, storeCrash } from "../../../spec/crisis
 import { isCounted, isOpenClaim } from "../../checker/decide/index.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameVerdict } from "../../output/text/claims.ts";
 import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
@@ -29,8 +29,8 @@ export function isApart({ kind, claimed }: Verdict, { isNamed = false }: Pick<Ad
 }
 
 /** The name of a claim, as a report shows it. */
-export function nameOf({ claim, kind }: Pick<Verdict, "claim" | "kind">): string {
-  return printable(claimInWords(claim, kind));
+export function nameOf(verdict: Pick<Verdict, "claim" | "kind" | "title">): string {
+  return printable(nameVerdict(verdict));
 }
 
 /** A line for each claim, and for each witness that is missed. `--notes` adds the others, and what the brackets mean. */
@@ -110,7 +110,7 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false, h
   const { claimed, under, liveness, notTested } = result;
   if (notTested !== undefined) {
     const most = hasNotes && "isCondition" in notTested ? (result.withRequests?.withinBounds ?? 0) : 0;
-    const reason = reasonInWords(notTested);
+    const reason = reasonInWords(notTested, decision.verdicts);
     return most === 0
       ? `not tested: ${reason}`
       : `not tested without requests: ${reason}; no violation with ${countRequests(most)}`;

@@ -90,6 +90,7 @@ const exploration = v.object({
   verdicts: v.array(
     v.object({
       ...briefVerdict.entries,
+      title: v.exactOptional(name),
       under: v.array(v.unknown()),
       notTested: v.exactOptional(v.union([v.object({ needs: name }), v.object({ witness: name })])),
       witnessOf: v.exactOptional(v.array(name)),
@@ -116,7 +117,10 @@ const recoveries: Readonly<Record<Recovery, true>> = {
   undecided: true,
 };
 
-const brokenPromise = v.object(v.entriesFromList(["crisis", "claim", "words", "command"], v.string()));
+const brokenPromise = v.object({
+  ...v.entriesFromList(["crisis", "claim", "words", "command"], v.string()),
+  title: v.exactOptional(name),
+});
 
 const matrix = v.object({
   early: v.exactOptional(brokenPromise),

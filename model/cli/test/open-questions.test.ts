@@ -28,7 +28,7 @@ describe("A leader that stands again and again after one request", { tags: "long
 
   test("is undecided with requests in check", async () => {
     const { text } = await run("check", source, "--recovers --bound term=3 --notes");
-    expect(text).toMatch(/one leads for good: holds without requests; undecided with them/);
+    expect(text).toMatch(/eventually one leader stays: holds without requests; undecided with them/);
     expect(text).toContain("undecided with any request");
   });
 
@@ -55,12 +55,12 @@ describe("An election in which nobody ever leads", () => {
 
   test("names a claim that no row counts", async () => {
     const { text } = await run("matrix", write("oneLeadsForGood([])", nobody), "--crisis calm --notes");
-    expect(text).toContain("Promised in none of these rows, so not counted: “one leads for good”.");
+    expect(text).toContain("Promised in none of these rows, so not counted: “eventually one leader stays”.");
   });
 
   test("has a ready-made claim only once in --recovers", async () => {
     const { text } = await run("check", write("oneLeadsForGood()", nobody), "--recovers");
-    expect(text).toContain("✗ one leads for good: violated");
+    expect(text).toContain("✗ eventually one leader stays: violated");
     expect(text).not.toContain("(built in)");
   });
 
@@ -106,7 +106,7 @@ test("Breaking points name what they leave out, and search a claim that has the 
 }, async () => {
   const source = write(`always("at most one leads", () => false), oneLeadsForGood()`, "", `requests: () => ["elect"],`);
   const { text } = await run("matrix", source, "--breaking-points --nodes 2");
-  expect(text).toContain("were not checked: “one leads for good”.");
+  expect(text).toContain("were not checked: “eventually one leader stays”.");
   expect(text).toContain("The model declares requests, and none was made.");
   expect(text).toMatch(/“at most one leads”.* violated/);
 });

@@ -26,7 +26,7 @@ test("without the declaration, `matrix` says may loop, and both its command and 
   expect((await recorded(command!.split(" "))).out).toMatch(/^calm, recovery: may loop\nA loop.*the beginning/ms);
   const checked = await recorded(["check", ...lonely, "--requests", "1", "--recovers"]);
   expect(checked.status).toBe(3);
-  expect(checked.out).toContain("A long run that seems to violate “one leads for good”");
+  expect(checked.out).toContain("A long run that seems to violate “eventually one leader stays”");
   expect(checked.out).not.toContain("repeat forever");
 });
 

@@ -1,5 +1,6 @@
 /** The section about one claim. Code or a picture that an earlier section has becomes a link to that section. */
 import type { Claim } from "../../../spec/claim.ts";
+import { findTitle } from "../../../spec/titles.ts";
 import type { Trace } from "../../checker/index.ts";
 import { counted, listed } from "../text/words.ts";
 import { writeEvidence } from "./evidence.ts";
@@ -89,13 +90,14 @@ function nameReason({ claim, premises }: Explained, isFalse: boolean): string {
 }
 
 /** What a claim says, and what others call it. */
-function writePromise({ claim: { name, words, under }, teaching, premises }: Explained): readonly string[] {
+function writePromise({ claim, teaching, premises }: Explained): readonly string[] {
+  const { name, words, under } = claim;
   if (words === name || words.trim() === "") return [];
   const sentences = [
     ...(under.length === 0 && premises === undefined ? ["Not promised:"] : []),
     `**${escapeText(words.trim())}**`,
     ...(teaching?.paper === undefined ? [] : [writeReason(teaching.paper)]),
-    ...(teaching?.title === undefined ? [] : [`Commands call this claim “${escapeText(name)}”.`]),
+    ...(findTitle(claim) === undefined ? [] : [`Its name in code and in files is “${escapeText(name)}”.`]),
   ];
   return [sentences.join(" ")];
 }

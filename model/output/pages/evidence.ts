@@ -1,4 +1,7 @@
 /** What the section of a claim adds to the table of results: further evidence, and its source. */
+
+import { identifyClaim } from "../../../spec/titles.ts";
+import { nameClaim } from "../text/claims.ts";
 import { reasonInWords } from "../text/not-tested.ts";
 import { counted } from "../text/words.ts";
 import { escapeText, writeList } from "./markdown.ts";
@@ -14,7 +17,11 @@ export function writeEvidence(
   const held = results.filter(({ finding }) => finding.verdict.startsWith("holds"));
   const further = held.filter(({ explored }) => !explored.isFault).length;
   const cells = results.filter(({ explored }) => explored.isFault);
-  const reasons = new Set(cells.flatMap(({ finding: { reason } }) => (reason ? reasonInWords(reason) : [])));
+  const reasons = new Set(
+    cells.flatMap(({ finding: { reason } }) =>
+      reason ? reasonInWords(reason, [identifyClaim(claim.witness ?? claim)]) : [],
+    ),
+  );
   const isWitnessMissed = results.some(({ finding: { reason } }) => reason !== undefined && "witness" in reason);
   const sentences = [
     ...(evidence === undefined ? [] : [evidence]),
@@ -23,7 +30,7 @@ export function writeEvidence(
     ...(propertyTest === undefined ? [] : [propertyTest]),
     ...(held.length === 0 || isWitnessMissed || claim.witness === undefined
       ? []
-      : [`Wherever it holds, its [witness](#what-must-happen) “${escapeText(claim.witness.name)}” was reached.`]),
+      : [`Wherever it holds, its [witness](#what-must-happen) “${escapeText(nameClaim(claim.witness))}” was reached.`]),
     ...(reasons.size === 0 ? [] : [`Where it is *not tested*, ${escapeText([...reasons].join(", or "))}.`]),
   ];
   const { steps = [], source } = claim;

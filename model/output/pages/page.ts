@@ -1,6 +1,7 @@
 /** Writes the page of invariants of one protocol: ours for the manual, and a user's for `interregnum docs`. */
 import type { Claim } from "../../../spec/claim.ts";
-import { claimInWords } from "../text/claims.ts";
+import { findTitle } from "../../../spec/titles.ts";
+import { claimInWords, nameClaim } from "../text/claims.ts";
 import { type Book, hasFormula, writeClaim } from "./claim.ts";
 import { capitalize, escapeText, type Heading, makeHeading, writeFolded } from "./markdown.ts";
 import { explainFormulas, explainMarks } from "./notation.ts";
@@ -16,10 +17,16 @@ const ownPlaces =
 
 const argumentPlace = "what-rests-on-what";
 
-/** The headings of the claims of a page, by their names. */
+/** The headings of the claims of a page, by their names. A place follows the name, so that links survive a new title. */
 export function makeHeadings(claims: readonly Claim[]): ReadonlyMap<string, Heading> {
   const taken = new Set(ownPlaces.split(" "));
-  return new Map(claims.map(({ name, kind }) => [name, makeHeading(capitalize(claimInWords(name, kind)), taken)]));
+  const headingOf = (claim: Claim): Heading => {
+    const { markdown, place } = makeHeading(capitalize(claimInWords(claim.name, claim.kind)), taken);
+    const title = findTitle(claim);
+    if (title === undefined) return { markdown, place };
+    return { markdown: `<a id="${place}"></a>\n\n## ${escapeText(capitalize(title))}`, place };
+  };
+  return new Map(claims.map((claim) => [claim.name, headingOf(claim)]));
 }
 
 /** The page and its pictures, by their paths from the folder of the page. */
@@ -37,7 +44,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
     .flatMap((one) => listColumns(one).flatMap(({ claim }) => listResults(one.explored, claim.name)))
     .flatMap(({ explored, finding }) => (explored.isFault ? finding : []));
   const pairs = claims.flatMap((user) =>
-    claims.filter((used) => restsOn(user, used)).map((used) => [nameClaim(used), nameClaim(user)] as const),
+    claims.filter((used) => restsOn(user, used)).map((used) => [nameClaim(used.claim), nameClaim(user.claim)] as const),
   );
   if (pairs.length > 0) book.pictures.set(drawArgument(pairs), { place: argumentPlace, file: argumentPlace });
   const parts = [
@@ -59,9 +66,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
     ...(subject.recovery === undefined ? [] : ["## Recovery from faults", ...subject.recovery]),
     ...claims.flatMap((one) => {
       const { markdown, place } = headings.get(one.claim.name)!;
-      const title = one.teaching?.title;
-      const heading = title === undefined ? markdown : `<a id="${place}"></a>\n\n## ${escapeText(capitalize(title))}`;
-      return [heading, ...writeClaim(one, subject, { place, linkTo, book })];
+      return [markdown, ...writeClaim(one, subject, { place, linkTo, book })];
     }),
     ...writeExamples(subject),
     "## What was explored",
@@ -91,12 +96,8 @@ function identify({ claim, predicate }: Explained): string {
 function linkWithin({ claims }: Pick<Subject, "claims">, places: ReadonlyMap<string, string>): LinkTo {
   return (name, text = name) => {
     const found = claims.find(({ claim }) => claim.name === name)!;
-    return `[${escapeText(found.teaching?.title ?? text)}](#${places.get(identify(found))})`;
+    return `[${escapeText(findTitle(found.claim) ?? text)}](#${places.get(identify(found))})`;
   };
-}
-
-function nameClaim({ claim: { name, kind }, teaching }: Explained): string {
-  return teaching?.title ?? claimInWords(name, kind);
 }
 
 /** The results of a variant, and those of its claims that no section explains yet. Adds their places. */
@@ -113,7 +114,7 @@ function writeVariant(variant: Variant, places: Map<string, string>, book: Book)
     writeFolded("What was explored", writeScenarios(variant, linkTo, "**Further scenarios.**").join("\n\n")),
     ...own.flatMap((one) => {
       const place = places.get(identify(one))!;
-      const heading = `### ${escapeText(capitalize(claimInWords(one.claim.name, one.claim.kind)))}`;
+      const heading = `### ${escapeText(capitalize(nameClaim(one.claim)))}`;
       return [`<a id="${place}"></a>`, heading, ...writeClaim(one, variant, { place, linkTo, book })];
     }),
   ];

@@ -1,5 +1,7 @@
 /** The parts of a page about all claims together: their results, their witnesses, and what was explored. */
-import { claimInWords } from "../text/claims.ts";
+
+import { identifyClaim } from "../../../spec/titles.ts";
+import { claimInWords, nameClaim } from "../text/claims.ts";
 import { reasonInWords } from "../text/not-tested.ts";
 import { counted, grouped, listed } from "../text/words.ts";
 import { hasFormula } from "./claim.ts";
@@ -60,7 +62,7 @@ export function writeResults({ claims, explored }: Results, linkTo: LinkTo): rea
     const results = listResults(explored, name);
     const held = results.filter(({ finding }) => finding.verdict.startsWith("holds")).length;
     if (held === 0 && columns.includes(one)) return [];
-    const why = escapeText(reasonInWords(results[0]!.finding.reason!));
+    const why = escapeText(reasonInWords(results[0]!.finding.reason!, [identifyClaim(one.claim.witness ?? one.claim)]));
     const note = `No row tests ${linkTo(name, claimInWords(name, kind))}, because ${why}.`;
     return held === 0
       ? note
@@ -101,7 +103,7 @@ export function writeExamples({ claims, examples, explored }: Subject): readonly
         ? `It was seen under ${name(seen)}.`
         : `It does not happen under ${name(others)}.`;
     return [
-      `**${escapeText(capitalize(claim.name.trim()))}**${claim.words === claim.name ? "." : `: ${escapeText(claim.words)}`}`,
+      `**${escapeText(capitalize(nameClaim(claim).trim()))}**${claim.words === claim.name ? "." : `: ${escapeText(claim.words)}`}`,
       ...(hasFormula(claim) ? [`${writeCode(claim.formula)}.`] : []),
       ...(claim.reason === undefined ? [] : [writeReason(claim.reason, [], String)]),
       steps.length === 0

@@ -93,8 +93,6 @@ export interface Quoted {
 
 /** What the manual adds to a claim of a built-in algorithm. */
 export interface Teaching {
-  /** What the page calls the claim, if that is not its name. */
-  readonly title?: string | undefined;
   /** A sentence with its name in the literature. */
   readonly paper?: string | undefined;
   /** Lines of the reducer, each with some words of the sentence of the reason that they make true. */

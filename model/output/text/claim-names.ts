@@ -2,16 +2,14 @@
  * How a command names a claim, and which claim a typed name means. The short name of `leaders >= 1` is `leaders-1`, and
  * so is that of `leaders <= 1`. So a short name is only a convenience: the full name is what identifies a claim.
  */
-import { claimInWords } from "./claims.ts";
+
+import { findTitle } from "../../../spec/titles.ts";
+import { claimAliases, findAliased } from "./aliases.ts";
+import { claimInWords, type NamedClaim } from "./claims.ts";
 import { quoted } from "./shell.ts";
 import { plainName, printable } from "./words.ts";
 
-/** What is needed of a claim. Its witness can be selected, too. */
-export interface NamedClaim {
-  readonly name: string;
-  readonly kind?: string;
-  readonly witness?: NamedClaim | undefined;
-}
+export type { NamedClaim };
 
 /** The name, and the name as a report shows it. */
 function listSpellings({ name, kind }: NamedClaim): readonly string[] {
@@ -20,6 +18,7 @@ function listSpellings({ name, kind }: NamedClaim): readonly string[] {
 
 /**
  * The claims that a typed name fits best; more than one if it is ambiguous. A full name fits better than a short one.
+ * A title or an alias counts only if no name fits, so it never hides a claim of a user.
  *
  * @param added - built-in claims that are added to the model's. A short name means one of them only if it fits no other
  */
@@ -36,6 +35,8 @@ export function findClaims<C extends NamedClaim>(typed: string, own: readonly C[
       claims.filter(({ name }) => hasShortName(name)),
       claims.filter((claim) => listSpellings(claim).some(hasShortName)),
     ]),
+    all.filter((claim) => hasShortName(findTitle(claim) ?? "")),
+    all.filter(({ name }) => name === findAliased(short, claimAliases)),
   ];
   return fits.find((claims) => claims.length > 0) ?? [];
 }

@@ -1,15 +1,39 @@
 /** The names of claims in reports. */
+import { findTitle } from "../../../spec/titles.ts";
 import type { Verdict } from "../../checker/index.ts";
 import { counted } from "./words.ts";
 
 /**
- * The name of a claim as it is shown beside its verdict.
+ * The name of a claim where no title may replace it, as in JUnit.
  *
  * @remarks
  * The name of a `never` claim says what must not happen. Without this prefix, *holds* would mean the opposite.
  */
 export function claimInWords(name: string, kind: string | undefined): string {
   return kind === "never" ? `never: ${name}` : name;
+}
+
+/** What is needed of a claim. Its witness can be named, too. */
+export interface NamedClaim {
+  readonly name: string;
+  readonly kind?: string;
+  readonly witness?: NamedClaim | undefined;
+}
+
+/** What reports and pages call a claim: its title, or else its name. */
+export function nameClaim(claim: NamedClaim): string {
+  return findTitle(claim) ?? claimInWords(claim.name, claim.kind);
+}
+
+/** The same for the claim of a result. */
+export function nameVerdict({ claim, kind, title }: Pick<Verdict, "claim" | "kind" | "title">): string {
+  return title ?? claimInWords(claim, kind);
+}
+
+/** The same for the claim or the witness of this name. If there is none, the result is the name. */
+export function nameAmong(name: string, claims: readonly NamedClaim[]): string {
+  const witnesses = claims.flatMap(({ witness }) => witness ?? []);
+  return nameClaim([...claims, ...witnesses].find((claim) => claim.name === name) ?? { name });
 }
 
 /** What a long run shows. It is a walk, or a loop that only lacks a declaration. */

@@ -5,7 +5,7 @@ import { canonical, type Snapshot } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import type { MapCell } from "../../matrix/map.ts";
 import type { Exhibit } from "../../museum/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";
 import { changes } from "../../output/text/values.ts";
 import { counted } from "../../output/text/words.ts";
@@ -130,13 +130,13 @@ export function openExhibit(
     return canonical(place === undefined ? null : snapshotAt(simulation, place).processes);
   };
   const marked = buggy.places.findIndex((_, step) => describe(buggy, step) !== describe(mended, step));
-  const { kind, words } = game.simulation.claims.find((one) => one.name === claim)!;
-  const quoted = `“${claimInWords(claim, kind)}”`;
+  const violated = game.simulation.claims.find((one) => one.name === claim)!;
+  const quoted = `“${nameClaim(violated)}”`;
   const ending: Tour["ending"] = isBuggy
     ? {
         mood: "two",
         title: `The bug violates ${quoted}.`,
-        text: `This is what the bug does. The claim was: ${words}`,
+        text: `This is what the bug does. The claim was: ${violated.words}`,
         why: story[0]!,
       }
     : {

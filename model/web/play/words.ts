@@ -1,9 +1,12 @@
 /** Describes states in plain words. */
 
 import type { Claim } from "../../../spec/claim.ts";
+import { findTitle } from "../../../spec/titles.ts";
 import type { Action, ProcessSnapshot, Snapshot, StepAction } from "../../checker/index.ts";
 import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { actionInWords } from "../../output/text/actions.ts";
+import { shortenTitle } from "../../output/text/aliases.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import type { Names } from "../../output/text/names.ts";
 import { headingOf } from "../../output/text/values.ts";
 import { listed } from "../../output/text/words.ts";
@@ -113,13 +116,15 @@ export function roleOf(is: ProcessSnapshot, { short }: Names): string {
 
 /** The title of an algorithm without its source, such as `Raft`. */
 export function shortTitleOf(name: string): string {
-  return algorithms[name]!.title.replace(/ \([^(]*\)$|, \d{4}$/, "");
+  return shortenTitle(algorithms[name]!.title);
 }
 
 /** The task for the player, which is to violate the claim. */
-export function questionAbout({ name, kind }: Pick<Claim, "name" | "kind">): string {
+export function questionAbout(claim: Pick<Claim, "name" | "kind">): string {
+  const { name, kind } = claim;
   if (name === oneLeads) return "Can you make two processes lead at once?";
-  return kind === "never" ? `Can this happen: ${name}?` : `Can you violate “${name}”?`;
+  const isEvent = kind === "never" && findTitle(claim) === undefined;
+  return isEvent ? `Can this happen: ${name}?` : `Can you violate “${nameClaim(claim)}”?`;
 }
 
 /** A sentence with a capital letter. */

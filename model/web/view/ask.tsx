@@ -1,6 +1,7 @@
 /** Asks the checker what can follow a moment of a running cluster. */
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
+import { nameClaim } from "../../output/text/claims.ts";
 import { listed } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
 import type { Way } from "../play/along.ts";
@@ -75,7 +76,7 @@ function Answer({ rules, moment, fault, onShow }: Omit<AskProps, "onAsk"> & { re
       <p class="faint">
         {`${describePremises(rules, moment, game)} Earlier leaders are not remembered.`}
         {leftOut.length > 0 &&
-          ` Left out, because they need the past: ${listed(leftOut.map(({ name }) => `“${name}”`))}.`}
+          ` Left out, because they need the past: ${listed(leftOut.map((claim) => `“${nameClaim(claim)}”`))}.`}
       </p>
     </Reach>
   );

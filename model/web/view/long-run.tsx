@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { LivenessClaim } from "../../../spec/claim.ts";
 import { canonical } from "../../checker/index.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
 import { endlessClaims, isAboutWhatFollows } from "../play/endless.ts";
@@ -47,7 +48,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
                 {sign}
               </span>
               <div>
-                <strong>{capital(claim.name)}</strong>
+                <strong>{capital(nameClaim(claim))}</strong>
                 <span class="faint">{`: ${text}`}</span>
                 {way !== undefined && way.codes.length > 0 && (
                   <button type="button" class="small" onClick={() => onShow(way)}>

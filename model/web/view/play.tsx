@@ -6,7 +6,7 @@ import { isLiveness } from "../../../spec/claim.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";
 import { grouped } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
@@ -194,7 +194,7 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
   const ending = isOnTour && isLast ? tour.ending : undefined;
   const broken: Headline = {
     mood: "two",
-    title: `It has happened: this violates “${claimInWords(focus, focused.kind)}”.`,
+    title: `It has happened: this violates “${nameClaim(focused)}”.`,
     text: `The claim: ${focused.words}`,
   };
   const usual = headlineOf(snapshot, names, choices.length > 0, game.algorithm.model.store);

@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import { circumstances } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { counted, grouped, listed } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
 import type { Game } from "../play/game.ts";
@@ -164,7 +164,7 @@ function ClaimLine({
         {sign}
       </span>
       <div>
-        <strong>{capital(claimInWords(claim.name, claim.kind))}</strong>
+        <strong>{capital(nameClaim(claim))}</strong>
         <span class="faint">{`: ${state}`}</span>
         {found !== undefined && !isNow && (
           <button type="button" class="small" onClick={() => onShow(found, claim.name)}>

@@ -3,6 +3,7 @@ import { always, type Claim, everyStep, type StateClaim, type StepClaim, sometim
 import { atMostOneLeads, somebodyLeads } from "../../claims/election.ts";
 import { aProcessFollows, aProcessReturns, followersAreOutranked, highestLeads } from "../../claims/rank.ts";
 import { type Crisis, calm, duplicatedMessage, everythingBut, leaderCrash, reorderedMessages } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import { leads } from "../../world.ts";
 import type { Bully } from "./vocabulary.ts";
 
@@ -24,6 +25,7 @@ export const theFollowedLead: StateClaim<Bully> = always<Bully>(
       return followed === undefined || followed.status !== "up" || leads(followed);
     }),
   {
+    ...titled("the followed lead", "followers have a real leader"),
     words:
       "A process that is followed leads, unless it is down. With at most one leader, all who follow a process that is up follow the same.",
     formula: "□ ∀p, q: leader(p) = q ∧ up(q) ⇒ leader(q) = q",
@@ -41,6 +43,7 @@ export const nobodyReturnsAsTheLeader: StepClaim<Bully> = everyStep<Bully>(
   (before, after) =>
     before.status === "up" || !leads(after) || after.cluster.processes.every((process) => process <= after.process),
   {
+    ...titled("nobody returns as the leader", "only the highest returns as the leader"),
     words: "A process that starts or comes back leads at once only if no process in the cluster outranks it.",
     formula: "□[step] ∀p: ¬up(p) ∧ leader′(p) = p ⇒ p = max(P)",
     under: everythingBut(),

@@ -2,6 +2,7 @@
 import { always, type Claim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree, somebodyLeads } from "../../claims/election.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { Cluster, ProcessId } from "../../vocabulary.ts";
 import { leads } from "../../world.ts";
 import type { ChangRoberts } from "./vocabulary.ts";
@@ -49,6 +50,7 @@ export const theOthersHaveLost: Claim<ChangRoberts> = always<ChangRoberts>(
     !world.processes.some(leads) ||
     world.processes.every((view) => leads(view) || view.status === "down" || view.state.role !== "candidate"),
   {
+    ...titled("the others have lost", "no candidate remains after an election"),
     words: "If a process is elected, no other process is a candidate any more.",
     formula: "□ ∀p, q: elected(p) ∧ p ≠ q ⇒ ¬candidate(q)",
     under: everythingBut("restart", "amnesia"),

@@ -3,6 +3,7 @@ import { always, type Claim, monotone, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree, somebodyLeads } from "../../claims/election.ts";
 import { theHighestOfAllIsElected } from "../../claims/highest.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { World } from "../../world.ts";
 import type { DolevKlaweRodeh } from "./vocabulary.ts";
 
@@ -24,6 +25,7 @@ export const theHighestStaysInPlay: Claim<DolevKlaweRodeh> = always<DolevKlaweRo
     );
   },
   {
+    ...titled("the highest stays in play", "the highest id is never lost"),
     words:
       "The highest id is with an active process, or on its way to the next process, until a process knows that it is the highest.",
     formula: "□ max(ring) ∈ inPlay ∨ ∃p: leader(p) = max(ring)",
@@ -38,6 +40,7 @@ export const higherAndHigher: Claim<DolevKlaweRodeh> = monotone<DolevKlaweRodeh>
   "higher and higher",
   ({ status, state }) => (status === "up" && state.role === "active" ? state.maximum : null),
   {
+    ...titled("higher and higher", "the value of an active process never decreases"),
     words: "The value for which an active process stands never decreases.",
     formula: "□ ∀p: active(p) ∧ active′(p) ⇒ maximum′(p) ≥ maximum(p)",
     under: everythingBut("restart", "amnesia"),
@@ -47,7 +50,11 @@ export const higherAndHigher: Claim<DolevKlaweRodeh> = monotone<DolevKlaweRodeh>
         processes.some(
           ({ process, status, state }) => status === "up" && state.role === "active" && state.maximum !== process,
         ),
-      { words: "An active process stands for the id of another.", formula: "EF ∃p: active(p) ∧ maximum(p) ≠ p" },
+      {
+        ...titled("one stands for another", "a process carries the id of another"),
+        words: "An active process stands for the id of another.",
+        formula: "EF ∃p: active(p) ∧ maximum(p) ≠ p",
+      },
     ),
     source,
   },

@@ -15,6 +15,7 @@ import {
   reorderedMessages,
   tornStep,
 } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads, type View } from "../../world.ts";
 import type { GarciaMolina } from "./vocabulary.ts";
@@ -67,6 +68,7 @@ export const membersHaveHalted: StepClaim<GarciaMolina> = everyStep<GarciaMolina
     return before.status === "up" && before.state.role === "halted" && before.state.by === coordinator;
   },
   {
+    ...titled("members have halted", "a member was halted by its coordinator"),
     words: "A process that gets another one as its coordinator was halted by that one last.",
     formula: "□[step] ∀p: c′(p) = q ∉ {p, c(p)} ⇒ h(p) = q",
     under: everythingBut(),

@@ -3,6 +3,7 @@ import { always, type Claim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree } from "../../claims/election.ts";
 import { theHighestOfAllIsElected } from "../../claims/highest.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import type { View } from "../../world.ts";
 import type { HirschbergSinclair } from "./vocabulary.ts";
@@ -30,6 +31,7 @@ export const winnersOfAPhaseStandApart: Claim<HirschbergSinclair> = always<Hirsc
       processes.every((other) => one === other || distance(one, other) > Math.min(reach(one), reach(other))),
     ),
   {
+    ...titled("winners of a phase stand apart", "winners of a phase are far apart"),
     words:
       "If two candidates have both beaten every process within some distance, they are farther apart than this distance.",
     formula: "□ ∀p ≠ q: distance(p, q) > min(reach(p), reach(q))",

@@ -2,6 +2,7 @@
 import { always, type Claim, type StateClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, epochsNeverGoBack, followersAgree, oneLeaderPerEpoch } from "../../claims/election.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { Invitation } from "./vocabulary.ts";
 
 /** Shows that a process belongs to the group of another one. */
@@ -24,6 +25,7 @@ export const groupsAgree: Claim<Invitation> = followersAgree(everythingBut());
 /** Claims that a process never uses the number of a group again. */
 export const groupsNeverGoBack: Claim<Invitation> = {
   ...epochsNeverGoBack<Invitation>(({ counter }) => counter),
+  ...titled("epochs never go back", "own groups are numbered upwards"),
   words:
     "The count of the groups that a process has formed never decreases, not even after a crash. This says nothing about the group that it belongs to.",
   formula: "□ ∀p: counter′(p) ≥ counter(p)",
@@ -43,6 +45,7 @@ export const membersAreKnown: StateClaim<Invitation> = always<Invitation>(
       return !isItsGroup || coordinator.state.members.includes(process);
     }),
   {
+    ...titled("members are known", "a coordinator knows its members"),
     words: "A coordinator knows everybody who belongs to its group.",
     formula: "□ ∀p, q, g: member(p, q, g) ∧ coordinates(q, g) ⇒ p ∈ Up(q)",
     under: everythingBut("amnesia", "lost write"),

@@ -2,6 +2,7 @@
 import { always, type Claim, eventually, type LivenessClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree, somebodyLeads } from "../../claims/election.ts";
 import { type Crisis, calm, everythingBut, type Hazard } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import { leads, type View } from "../../world.ts";
 import type { ItaiRodeh, ItaiRodehParameters } from "./vocabulary.ts";
 
@@ -11,7 +12,12 @@ const source = "Itai and Rodeh, 1990, after Fokkink and Pang, 2006";
 const oneIsPassive = sometimes<ItaiRodeh>(
   "one is passive",
   ({ processes }) => processes.some(({ state }) => state?.role === "passive"),
-  { words: "A process has met a higher identity.", formula: "EF ∃p: passive(p)", relativeEpochs: true },
+  {
+    ...titled("one is passive", "a process becomes passive"),
+    words: "A process has met a higher identity.",
+    formula: "EF ∃p: passive(p)",
+    relativeEpochs: true,
+  },
 );
 
 /** Shows that processes can draw the same identity. */
@@ -19,7 +25,12 @@ const theyDrawAgain: Claim<ItaiRodeh> = sometimes<ItaiRodeh>(
   "they draw again",
   ({ processes }) =>
     processes.some(({ inbox }) => inbox.some(({ message }) => message.type === "identity" && !message.unique)),
-  { words: "Two processes have drawn the same identity.", formula: "EF ∃m: ¬unique(m)", relativeEpochs: true },
+  {
+    ...titled("they draw again", "two processes draw the same identity"),
+    words: "Two processes have drawn the same identity.",
+    formula: "EF ∃m: ¬unique(m)",
+    relativeEpochs: true,
+  },
 );
 
 /** Claims that as long as no process is elected, at least one still can be: not all become passive. */
@@ -44,6 +55,7 @@ export function theElectedIsTheLast(under: readonly Crisis[]): Claim<ItaiRodeh> 
     "the elected is the last",
     ({ processes }) => !processes.some(leads) || !processes.some(isInTheRunning),
     {
+      ...titled("the elected is the last", "no candidate remains after an election"),
       words: "If a process is elected, no other process draws or is active.",
       formula: "□ ∀p, q: elected(p) ⇒ ¬drawing(q) ∧ ¬active(q)",
       under,

@@ -3,6 +3,7 @@ import { always, type Claim, monotone, type StateClaim, type StepClaim, sometime
 import { atMostOneLeads, followersAgree, oneLeaderPerEpoch, somebodyLeads } from "../../claims/election.ts";
 import { crashOfCandidate } from "../../claims/store.ts";
 import { type Crisis, everythingBut, leaderCrash } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import { leads, type View } from "../../world.ts";
 import type { Lease } from "./vocabulary.ts";
 
@@ -31,6 +32,7 @@ export const leadersWereGranted: StateClaim<Lease> = always<Lease>(
     return granted === null || processes.every((view) => !leads(view) || (view.leadership.epoch ?? 0) <= granted);
   },
   {
+    ...titled("leaders were granted", "no leader is ahead of the grantor"),
     words: "Nobody leads in an epoch later than the grantor's latest.",
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(grantor)",
     under: everythingBut("amnesia", "lost write"),
@@ -61,6 +63,7 @@ export const theLeasePassesOn: StateClaim<Lease> = sometimes<Lease>(
   ({ processes, faults }) =>
     faults.crashes > 0 && processes.some((view) => leads(view) && (view.leadership.epoch ?? 0) > 1),
   {
+    ...titled("the lease passes on", "a new lease follows a crash"),
     words: "After a crash a process leads in a later epoch.",
     formula: "EF ∃p: leader(p) = p ∧ epoch(p) > 1",
     under: [leaderCrash],

@@ -3,6 +3,7 @@ import { always, type Claim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree } from "../../claims/election.ts";
 import { theHighestOfAllIsElected } from "../../claims/highest.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { View } from "../../world.ts";
 import type { LeLann } from "./vocabulary.ts";
 
@@ -20,6 +21,7 @@ export const whoeverDecidesKnowsAll: Claim<LeLann> = always<LeLann>(
   ({ processes }) =>
     processes.every((view) => decided(view) === null || processes.every(({ process }) => process <= decided(view)!)),
   {
+    ...titled("whoever decides knows all", "a process that decides knows the highest id"),
     words: "A process that has decided knows the highest number in the ring.",
     formula: "□ ∀p: leader(p) ≠ ⊥ ⇒ leader(p) = max(ring)",
     under: wholeInOrder,

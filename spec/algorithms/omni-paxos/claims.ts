@@ -22,6 +22,7 @@ import {
   tornStep,
 } from "../../crisis.ts";
 import { isQuorum } from "../../quorum.ts";
+import { titled } from "../../titles.ts";
 import { leads } from "../../world.ts";
 import type { OmniPaxos } from "./vocabulary.ts";
 
@@ -113,6 +114,7 @@ export const followedLeadersStay: StepClaim<OmniPaxos> = everyStep<OmniPaxos>(
     return !isQuorum(after.cluster.processes, [before.process, ...followers.map(({ process }) => process)]);
   },
   {
+    ...titled("followed leaders stay", "a leader that a majority follows is not deposed"),
     words: "A leader keeps leading as long as a majority follows its ballot.",
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: ballot(q) = ballot(p)}| > n / 2 ⇒ leader′(p) = p",
     under: [

@@ -1,6 +1,7 @@
 /** Claims about changes of the voters. */
 import { type Claim, everyStep, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import { leads, type View } from "../../world.ts";
 import { decide, endOf, entryAt, everybodyIn, termAt, votersOf } from "./log.ts";
 import type { ConfigurationEntry, RaftLog, RaftLogParameters, Voters } from "./vocabulary.ts";
@@ -54,6 +55,7 @@ export const changesOverlap: StepClaim<RaftLog> = everyStep<RaftLog>(
     return entry === undefined || meet(votersOf(before.state!.log), entry.voters);
   },
   {
+    ...titled("majorities meet across a change", "old and new quorums overlap"),
     words:
       "Every group that can decide in a configuration which a leader appends shares a process with every group that can decide in the one before.",
     formula:

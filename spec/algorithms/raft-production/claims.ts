@@ -14,6 +14,7 @@ import { calm, duplicatedMessage, everythingBut, leaderCrash, lostMessage, reord
 import type { Shift } from "../../epochs.ts";
 import type { History } from "../../history.ts";
 import { isQuorum, majority } from "../../quorum.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads, type View } from "../../world.ts";
 import { isUpToDate } from "../raft/vocabulary.ts";
@@ -84,6 +85,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
       "somebody asks in advance",
       ({ processes }) => processes.some(({ state }) => state?.role === "preCandidate"),
       {
+        ...titled("somebody asks in advance", "a process asks for pre-votes"),
         words: "A process asks for pre-votes.",
         formula: "EF ∃p: role(p) = preCandidate",
         needs: options({ preVote: true }),
@@ -131,6 +133,7 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
     return !checkQuorum || transfer || !isNew || votedFor === after.process || votedFor === before.state.leader;
   },
   {
+    ...titled("who heard from a leader votes for nobody else", "a process that hears a leader votes for no rival"),
     words:
       "If the quorum is checked and leadership is not transferred, a process that heard from a leader within the minimum election timeout votes for that leader, for itself or not at all.",
     formula: "□[step] ∀p: heard(p) ∧ votedFor′(p) ≠ votedFor(p) ⇒ votedFor′(p) ∈ {⊥, p, leader(p)}",
@@ -163,6 +166,7 @@ export const learnersNeverLead: StateClaim<RaftProduction> = never<RaftProductio
       return (isLearner && (!isIdle || state.votedFor !== null)) || (parameters.witnesses.includes(process) && !isIdle);
     }),
   {
+    ...titled("a learner votes or leads, or a witness leads", "learners never vote or lead, and witnesses never lead"),
     words: "A learner never votes, stands or leads, and a witness never stands or leads.",
     formula: "□ ∀p: (p ∈ Learners ⇒ votedFor(p) = ⊥ ∧ role(p) = follower) ∧ (p ∈ Witnesses ⇒ role(p) = follower)",
     under: everythingBut(),
@@ -236,6 +240,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
     );
   },
   {
+    ...titled("whom a majority hears is not deposed", "a leader that a majority hears is not deposed"),
     words:
       "If pre-votes and the quorum check are on, and there are no leases and no requests, a leader keeps leading as long as a majority of the voters has heard from it within the minimum election timeout.",
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: heard(q) ∧ leader(q) = p} ∪ {p}| > |Voters| / 2 ⇒ leader′(p) = p",

@@ -1,6 +1,7 @@
 /** Two claims about refused pre-votes. They read the answers in flight. */
 import { never, type StateClaim, sometimes } from "../../claim.ts";
 import { everythingBut } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { View, World } from "../../world.ts";
 import { isUpToDate } from "../raft/vocabulary.ts";
 import type { ProductionFollower, RaftProduction } from "./vocabulary.ts";
@@ -44,6 +45,7 @@ export const theElectedAreNotRefused: StateClaim<RaftProduction> = never<RaftPro
   (world) =>
     refusals(world).some(({ asking, refusing }) => refusing.votedFor === asking.process && refusing.leader === null),
   {
+    ...titled("a voter refuses a pre-vote to whom it elected", "a voter never refuses a pre-vote to its own candidate"),
     words: "A process that knows no leader never refuses its pre-vote to the candidate that it voted for in that term.",
     formula: "□¬ ∃p, q: refused(q, p) ∧ votedFor(q) = p ∧ leader(q) = ⊥ ∧ log(q) ≤ log(p)",
     under: [],

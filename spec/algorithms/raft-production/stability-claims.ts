@@ -11,6 +11,7 @@ import {
   type StepClaim,
 } from "../../claim.ts";
 import { isQuorum } from "../../quorum.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads, type View, type World } from "../../world.ts";
 import type { RaftProduction } from "./vocabulary.ts";
@@ -28,6 +29,7 @@ export const followedLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProd
     return !isFollowed(before.process, asBefore);
   },
   {
+    ...titled("whom a majority follows is not deposed", "a leader that a majority follows is not deposed"),
     words: "A leader keeps leading as long as a majority, including itself, follows it in its term.",
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: leader(q) = p ∧ term(q) = term(p)}| > n / 2 ⇒ leader′(p) = p",
     under: [],
@@ -41,6 +43,7 @@ export const aLeaderStays: LivenessClaim<RaftProduction> = eventuallyAlways<Raft
   "a leader that a majority follows comes to stay",
   somebodyIsFollowed,
   {
+    ...titled("a leader that a majority follows comes to stay", "eventually a leader with a majority stays"),
     words: "From some moment on, there is always a leader that a majority follows.",
     formula: `◇□ ${followed}`,
     under: [],
@@ -54,6 +57,7 @@ export const aLeaderStaysWhateverIsDrawn: LivenessClaim<RaftProduction> = eventu
   "a leader comes to stay, whatever is drawn",
   somebodyIsFollowed,
   {
+    ...titled("a leader comes to stay, whatever is drawn", "eventually a leader stays, for any timeouts"),
     words:
       "From some moment on, there is always a leader that a majority follows, whichever durations the timers draw.",
     formula: `◇□ ${followed}`,

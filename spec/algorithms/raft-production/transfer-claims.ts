@@ -9,6 +9,7 @@ import {
   sometimes,
 } from "../../claim.ts";
 import { calm, everythingBut, leaderCrash, lostMessage } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import { leads, type View, type World } from "../../world.ts";
 import type { ProductionLeader, RaftProduction } from "./vocabulary.ts";
 
@@ -69,6 +70,7 @@ export const transfersAreGivenUpCleanly: StepClaim<RaftProduction> = everyStep<R
       "□[step] ∀p: leader(p) = leader′(p) = p ∧ ⊥ ≠ transferee(p) ≠ transferee′(p) ⇒ term′(p) = term(p) ∧ transferee′(p) = ⊥ ∧ lease′(p) ≠ held",
     under: everythingBut(),
     witness: sometimes<RaftProduction>("a leader waits to be relieved", isUnderWay, {
+      ...titled("a leader waits to be relieved", "a leader begins a transfer"),
       words: "A leader has told another process to stand for election.",
       formula: "EF ∃p: transferee(p) ≠ ⊥",
     }),

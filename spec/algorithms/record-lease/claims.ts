@@ -4,6 +4,7 @@ import { atMostOneLeads, followersAgree, oneLeaderPerEpoch, somebodyLeads } from
 import { crashOfCandidate } from "../../claims/store.ts";
 import { type Crisis, everythingBut, leaderCrash } from "../../crisis.ts";
 import type { History } from "../../history.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads } from "../../world.ts";
 import type { RecordLease } from "./vocabulary.ts";
@@ -23,6 +24,7 @@ export const leadersWereWritten: StateClaim<RecordLease> = always<RecordLease>(
     return processes.every((view) => !leads(view) || (view.leadership.epoch ?? 0) <= store.epoch);
   },
   {
+    ...titled("leaders were written", "no leader is ahead of the record"),
     words: "Nobody leads in an epoch later than that of the record.",
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(record)",
     under: everythingBut("amnesia", "lost write"),
@@ -62,6 +64,7 @@ export const theRecordPassesOn: StateClaim<RecordLease> = sometimes<RecordLease,
   "the record passes on",
   ({ faults, history }) => faults.crashes > 0 && history.length > 1,
   {
+    ...titled("the record passes on", "a second process leads after a crash"),
     words: "After a crash a second process leads.",
     formula: "EF ∃p ≠ q: led(p) ∧ led(q)",
     under: [leaderCrash],

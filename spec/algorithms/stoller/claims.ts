@@ -15,6 +15,7 @@ import {
   reorderedMessages,
   tornStep,
 } from "../../crisis.ts";
+import { titled } from "../../titles.ts";
 import type { Stoller } from "./vocabulary.ts";
 
 /**
@@ -48,6 +49,7 @@ export const atMostOneStollerLeads: Claim<Stoller> = atMostOneLeads(whereSilence
 /** Claims that a process never uses the number of an election again. */
 export const electionsNeverGoBack: Claim<Stoller> = {
   ...epochsNeverGoBack<Stoller>(({ held }) => held),
+  ...titled("epochs never go back", "own elections are numbered upwards"),
   words:
     "The count of a process's own elections never decreases, not even after a crash. The epoch that it follows can decrease.",
   formula: "□ ∀p: held′(p) ≥ held(p)",

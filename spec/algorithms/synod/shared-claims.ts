@@ -5,6 +5,7 @@
 import { always, everyStep, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { type Crisis, everythingBut, leaderCrash } from "../../crisis.ts";
 import type { History } from "../../history.ts";
+import { titled } from "../../titles.ts";
 import type { View, World } from "../../world.ts";
 import { ownerOf } from "./vocabulary.ts";
 import {
@@ -182,6 +183,7 @@ function aboutProposals<V extends WithSynod>(
       "proposals obey the rule",
       (world) => proposalsIn(world.history).every((proposal) => obeysTheRule(world.history, anyOf(world), proposal)),
       {
+        ...titled("proposals obey the rule", "a proposal keeps the latest value of a quorum"),
         words:
           "For every proposal, some quorum of phase 1 accepted nothing in a lower ballot, or accepted the same value in the highest lower ballot.",
         formula:

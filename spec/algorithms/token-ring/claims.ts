@@ -13,6 +13,7 @@ import {
   reorderedMessages,
 } from "../../crisis.ts";
 import type { History } from "../../history.ts";
+import { titled } from "../../titles.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads, type View, type World } from "../../world.ts";
 import type { TokenRing, TokenRingParameters } from "./vocabulary.ts";
@@ -40,6 +41,7 @@ export const aTokenIsGivenToOne: Claim<TokenRing> = always<TokenRing, ReceiversO
   "a token is given to one",
   (world) => new Set(world.history.map(([generation]) => generation)).size === world.history.length,
   {
+    ...titled("a token is given to one", "no token is given to two processes"),
     words: "No token is ever given to two processes.",
     formula: "□ ∀g, p, q: given(g, p) ∧ given(g, q) ⇒ p = q",
     under: everythingBut("amnesia", "lost write"),
@@ -62,6 +64,7 @@ export const oneNewestToken: Claim<TokenRing> = always<TokenRing>(
     return world.processes.filter((view) => hasToken(view, newest)).length <= 1;
   },
   {
+    ...titled("one newest token", "at most one has the newest token"),
     words: "At most one process has taken the token of the newest generation or is about to receive it.",
     formula: "□ ∀p, q: token(p, newest) ∧ token(q, newest) ⇒ p = q",
     under: everythingBut("amnesia", "lost write"),

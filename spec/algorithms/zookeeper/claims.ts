@@ -31,6 +31,7 @@ import {
   reorderedMessages,
 } from "../../crisis.ts";
 import { isQuorum } from "../../quorum.ts";
+import { titled } from "../../titles.ts";
 import { leads, type View } from "../../world.ts";
 import { isMoreRecent } from "./order.ts";
 import type { Zookeeper } from "./vocabulary.ts";
@@ -97,6 +98,7 @@ export const leadersAreMostRecent: StepClaim<Zookeeper> = everyStep<Zookeeper>(
     return isQuorum(after.cluster.processes, behind);
   },
   {
+    ...titled("leaders are most recent", "a leader has the latest log of its quorum"),
     words:
       "An elected process continues only when a quorum has accepted its epoch, and no log in this quorum is more recent than its own. This is checked only until a host reports that a log has changed.",
     formula: "□[step] ∀p: ¬accepted(p) ∧ accepted′(p) ⇒ |{q: acceptedEpoch(q) ≥ epoch′(p) ∧ log(q) ≤ log(p)}| > n / 2",
@@ -125,6 +127,7 @@ export const leadersAreFollowed: StepClaim<Zookeeper> = everyStep<Zookeeper>(
     return isQuorum(after.cluster.processes, names);
   },
   {
+    ...titled("leaders are followed", "a quorum has reached a new leader's epoch"),
     words: "When a process begins to lead, a quorum is in its epoch or in a later one.",
     formula: "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ |{q: currentEpoch(q) ≥ epoch′(p)}| > n / 2",
     under: everythingBut("amnesia", "lost write"),

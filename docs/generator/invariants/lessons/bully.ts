@@ -50,7 +50,6 @@ export const bully: Lessons = {
     },
   },
   "the followed lead": {
-    title: "followers have a real leader",
     lines: {
       "only a leader sends one": [
         ["lead"],
@@ -84,7 +83,6 @@ export const bully: Lessons = {
     },
   },
   "nobody returns as the leader": {
-    title: "only the highest returns as the leader",
     lines: {
       "Nothing is kept": [
         ["bully", "init:", "durable:"],

@@ -33,7 +33,6 @@ export const invitation: Lessons = {
     },
   },
   "epochs never go back": {
-    title: "own groups are numbered upwards",
     lines: {
       "adds one": [
         ["recover", "const alone"],

@@ -31,8 +31,6 @@ export type Change = (Edit | { readonly exhibit: string }) & {
 
 /** The lesson about one claim. */
 export interface Lesson {
-  /** A clearer heading. The name of a released claim cannot change, since commands and stored files use it. */
-  readonly title?: string;
   /** A sentence with the name that the literature has for the claim. */
   readonly paper?: string;
   /** The lines that make a sentence of the reason true, by some words of that sentence. */

@@ -90,7 +90,6 @@ export const stoller: Lessons = {
     },
   },
   "epochs never go back": {
-    title: "own elections are numbered upwards",
     lines: {
       "adds one": [["startStage2", "return"]],
       "on the disk": [["stoller", "init:", "durable:"]],

@@ -3,7 +3,7 @@ import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { judge } from "../../../checker/index.ts";
 import { type CellResult, safetyOf } from "../../../matrix/cell-result.ts";
-import { claimInWords } from "../../../output/text/claims.ts";
+import { nameAmong } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { listed, printable } from "../../../output/text/words.ts";
 import type { Page } from "../../../output/trace/lines.ts";
@@ -49,8 +49,9 @@ export function listBroken(all: readonly CellResult[], refused: readonly Cell[])
       .map((one): Finding => [`“${nameOf(one)}” ${one.kind === "sometimes" ? "never happens" : "is violated"}`, entry]),
   );
   const beforeErrors = refused.flatMap(({ claim, entry }): readonly Finding[] => {
-    const kind = entry.own?.claims.find(({ name }) => name === claim)?.kind;
-    return claim === undefined ? [] : [[`“${printable(claimInWords(claim, kind))}” is violated`, entry]];
+    return claim === undefined
+      ? []
+      : [[`“${printable(nameAmong(claim, entry.own?.claims ?? []))}” is violated`, entry]];
   });
   return [...found, ...beforeErrors];
 }

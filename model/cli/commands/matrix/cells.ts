@@ -32,7 +32,7 @@ import {
   markSafety,
   parseMark,
 } from "../../../matrix/marks.ts";
-import { claimInWords, describeLongRun } from "../../../output/text/claims.ts";
+import { describeLongRun, nameVerdict } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { counted, printable } from "../../../output/text/words.ts";
@@ -168,7 +168,8 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
     faults: listFaults(source.scenario, withRequests?.withinBounds),
     bounds: isWithinBounds ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
   };
-  if (notTested !== undefined) return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested)}.` } };
+  if (notTested !== undefined)
+    return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested, own.verdicts)}.` } };
   if (word === "can recover") return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
   const listDecisive = (): readonly number[] => listDecisiveSteps(entry.own!, source.scenario, verdict);
   const run = findLongRunOf(verdict, own.scenario);
@@ -182,6 +183,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
 export interface BrokenPromise {
   readonly crisis: string;
   readonly claim: string;
+  readonly title?: string;
   readonly words: string;
   readonly command: string;
 }
@@ -192,7 +194,8 @@ export function listBrokenPromises(entry: Entry, own: Decision): readonly Broken
     .failed.filter(({ kind }) => kind !== "sometimes")
     .map((verdict) => {
       const { words, command } = readClaim(entry, own, verdict).reason!;
-      return { crisis: entry.crisis!, claim: verdict.claim, words, command: command! };
+      const { claim, title } = verdict;
+      return { crisis: entry.crisis!, claim, ...(title !== undefined && { title }), words, command: command! };
     });
 }
 
@@ -205,8 +208,8 @@ export function listFaults(scenario: Scenario, requests = 0): CellScope["faults"
 }
 
 function explain(verdict: Verdict, command: string | undefined): Reason {
-  const { claim, kind, steps, liveness, trace } = verdict;
-  const name = `“${printable(claimInWords(claim, kind))}”`;
+  const { kind, steps, liveness, trace } = verdict;
+  const name = `“${printable(nameVerdict(verdict))}”`;
   if (kind === "sometimes") return { words: `${name} never happens.`, command };
   const how =
     liveness === undefined ? `violated in ${counted(steps ?? 0, "step")}` : trace ? breachInWords(verdict) : "violated";

@@ -15,6 +15,7 @@ import {
   type Search,
   usualMostStates,
 } from "../../../matrix/breaking/search.ts";
+import { nameAmong, nameClaim } from "../../../output/text/claims.ts";
 import { quoteAll } from "../../../output/text/declarations.ts";
 import { columns, hanging, padded, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
@@ -141,7 +142,7 @@ function isAboutLeaders({ name, holds }: Claim): boolean {
 /** What the searches leave out of a user's model. */
 function describeLeftOut({ isBuiltIn, model }: Subject): readonly string[] {
   if (isBuiltIn) return [];
-  const others = model.claims.filter((claim) => !canBreak(claim)).map(({ name }) => name);
+  const others = model.claims.filter((claim) => !canBreak(claim)).map(nameClaim);
   const remedy = "For them, leave out --breaking-points.";
   return [
     ...(others.length === 0
@@ -244,7 +245,8 @@ function writeTable(
     if (!isFinished && lines[key].length === 0) return [];
     return ["", ...writePart(title, lines[key], describeOthers(points[key], what))];
   };
-  const question = claim === null ? "how many can lead at once?" : `does “${claim}” hold?`;
+  const question =
+    claim === null ? "how many can lead at once?" : `does “${nameAmong(claim, entry.own?.claims ?? [])}” hold?`;
   return [
     ...writePart(`${entry.row}, ${counted(nodes, "process", "processes")}: ${question}`, lines.faults, ""),
     ...writeCombinations("pairs", "Further breaking points with two faults", "pair"),

@@ -8,6 +8,7 @@ import { hasRequests, isFinished } from "../../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
 import { isBlank } from "../../../matrix/marks.ts";
+import { nameClaim } from "../../../output/text/claims.ts";
 import { describeDeadEnd } from "../../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../../output/text/declarations.ts";
 import { counted, grouped, listed } from "../../../output/text/words.ts";
@@ -30,7 +31,7 @@ import { isLeaderless } from "./matrix-table.ts";
 export function listNotes(all: readonly CellResult[]): readonly string[] {
   const warnings = listWarnings(all);
   const unclaimed = all.flatMap(({ own }) => (own === undefined ? [] : unclaimedViolationsIn(own)));
-  const names = quoteAll([...new Set(unclaimed.map(({ claim }) => claim))]);
+  const names = quoteAll([...new Set(unclaimed.map(({ claim, title = claim }) => title))]);
   return [
     ...(unclaimed.length === 0 ? [] : [`Violated outside the premises: ${names}. ${howToClaim(unclaimed)}`]),
     ...describeSize(all),
@@ -108,7 +109,7 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   const decisions = all.flatMap(({ own }) => own ?? []);
   const isCounted = (name: string): boolean =>
     decisions.some(({ verdicts }) => verdicts.some(({ claim, claimed }) => claim === name && claimed));
-  const uncounted = (first.entry.own?.claims ?? []).map(({ name }) => name).filter((name) => !isCounted(name));
+  const uncounted = (first.entry.own?.claims ?? []).filter(({ name }) => !isCounted(name)).map(nameClaim);
   return [
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeChosenBounds(all),

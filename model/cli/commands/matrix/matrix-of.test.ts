@@ -21,7 +21,7 @@ describe("the matrix of one protocol", () => {
       const [, , ...args] = command.split(" ");
       const shown = await recorded(args, surroundings);
       expect(shown.status).toBe(1);
-      expect(shown.out).toMatch(/✗ (epochs tell leaders apart|one leads for good): +violated/);
+      expect(shown.out).toMatch(/✗ (epochs tell leaders apart|eventually one leader stays): +violated/);
     }
   });
 

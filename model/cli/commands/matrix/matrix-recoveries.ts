@@ -5,6 +5,7 @@ import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
 import { type Answer, recoveryEvidenceIn } from "../../../matrix/answer.ts";
 import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts";
 import { formatMark, markOf, markRecovery } from "../../../matrix/marks.ts";
+import { nameVerdict } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped } from "../../../output/text/words.ts";
 import { foldedLines } from "../../../output/trace/fold/folded-lines.ts";
@@ -123,7 +124,7 @@ export function premises(all: readonly RecoveryEvidence[], width: number): reado
 export function breachLines({ entry, exploration }: RecoveryEvidence, { width, paint }: Terminal): readonly string[] {
   return exploration.verdicts.flatMap((verdict) => {
     if (verdict.liveness === undefined || verdict.trace === undefined) return [];
-    const head = `${nameOf(entry)}: “${verdict.claim}” is ${breachInWords(verdict)}`;
+    const head = `${nameOf(entry)}: “${nameVerdict(verdict)}” is ${breachInWords(verdict)}`;
     const lines = foldedLines(verdict.trace, { width, paint }, { whole: "For every step, add --json." });
     return ["", ...hanging(`${paint("red", "✗")} `, head, width), "", ...lines];
   });

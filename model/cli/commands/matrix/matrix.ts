@@ -5,6 +5,7 @@ import { isOnePass } from "../../../matrix/brief.ts";
 import { type CellResult, foundIn, hasRecovery, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import { isOpen, markOf } from "../../../matrix/marks.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
+import { nameVerdict } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
@@ -34,6 +35,7 @@ export const matrix: Command = {
   name: "matrix",
   summary: "Show which faults each algorithm survives (the default command)",
   usage: "[matrix] [algorithm | ./file.ts] [options]",
+  takesAlgorithm: true,
   description: [
     "Answers two questions under every kind of fault. How many processes can lead at once? Does one lead for good after the last fault, in an epoch that your data accepts?",
     "A result within bounds counts only if a leader can be replaced within them, and searches beyond them find nothing worse.",
@@ -189,7 +191,7 @@ function violationLines(
     if (word !== "two") return [];
     const { verdict } = shownOf(found, because!);
     const length = verdict.steps === undefined ? "" : ` in ${counted(verdict.steps, "step")}`;
-    const where = `${found.entry.row}, ${found.entry.crisis}: “${verdict.claim}” is violated${length}`;
+    const where = `${found.entry.row}, ${found.entry.crisis}: “${nameVerdict(verdict)}” is violated${length}`;
     const trace = traces && verdict.trace !== undefined ? ["", ...traceLines(verdict.trace, { width, paint }), ""] : [];
     return [...hanging(`${paint("red", "✗")} `, where, width), `    ${commandOf(found, because!)}`, ...trace];
   });

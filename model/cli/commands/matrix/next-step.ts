@@ -6,6 +6,7 @@ import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
+import { nameAmong } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { plainName, printable } from "../../../output/text/words.ts";
 import { type Cell, listCells } from "./cells.ts";
@@ -35,7 +36,10 @@ function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   }
   if (isCutShort && !isBroken) {
     if (announced === undefined) return ["let it finish", writeCommand(call)];
-    return [`see the run that violates “${printable(announced.claim)}”`, printable(announced.command)];
+    return [
+      `see the run that violates “${printable(announced.title ?? announced.claim)}”`,
+      printable(announced.command),
+    ];
   }
   if (cell === undefined) return chooseStepWithoutFailure(outcome, call);
   if (isBroken && cell.reason!.trace === undefined)
@@ -79,9 +83,9 @@ function chooseStepWithoutFailure({ all, refused, status }: Outcome, call: Matri
   return ["record this table for your CI", writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update")];
 }
 
-function nameRun({ claim, column, word }: Cell): string {
+function nameRun({ entry, claim, column, word }: Cell): string {
   if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${word}”`;
-  return `the run that ${word === "violated" ? "violates" : "seems to violate"} “${printable(claim)}”`;
+  return `the run that ${word === "violated" ? "violates" : "seems to violate"} “${printable(nameAmong(claim, entry.own?.claims ?? []))}”`;
 }
 
 /** The failures within the premises come first, and then the most serious. Of the same answer, the shortest run does. */

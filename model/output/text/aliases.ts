@@ -1,0 +1,74 @@
+/**
+ * The other names that a user may type for an algorithm, a crisis or a claim: those that a table prints, and the words
+ * of the field. Case, spaces and punctuation do not count. Output and files have only the official names.
+ */
+import { plainName } from "./words.ts";
+
+/** Aliases, by the official names. */
+export type Aliases = Readonly<Record<string, readonly string[]>>;
+
+/** The title of an algorithm needs no entry here. `lease` is an algorithm itself, so it is no alias of `record-lease`. */
+export const algorithmAliases: Aliases = {
+  "token-ring": ["ring"],
+  bully: ["textbook Bully"],
+  synod: ["single-decree Paxos"],
+  "raft-production": ["Raft with PreVote"],
+  "record-lease": ["lease over a database", "lease over a store"],
+};
+
+/** A report names the faults of a scenario, too, as in “not promised under restart”. Each means its mildest crisis. */
+export const crisisAliases: Aliases = {
+  calm: ["calm: no fault", "no fault", "no faults"],
+  "leader crash": ["crash", "crash-stop", "a node crashes", "a crash"],
+  "crash and return": ["crash, restart", "restart", "crash-recovery", "crash and restart", "and restarts", "a restart"],
+  amnesia: ["amnesia: disk wiped", "disk wiped", "disk loss"],
+  "lost message": ["loss", "message loss", "a lost message"],
+  "duplicated message": ["duplication"],
+  "reordered messages": ["reordering"],
+  "slow network": ["asynchrony", "asynchronous", "asynchronous network"],
+  partition: ["network partition", "a partition"],
+  "torn step": ["torn step: half sent", "crash during a send"],
+  "lost write": ["lost write to disk"],
+  "paused process": ["pause", "a pause"],
+  "missing link": ["missing link: 2 to 3", "one link down", "a link is down", "partial partition"],
+  "late messages": ["delay", "bounded delay"],
+};
+
+/** The names of claims in the literature. */
+export const claimAliases: Aliases = {
+  "at most one leads": ["mutual exclusion"],
+  "one leader per epoch": ["election safety", "one leader per term"],
+  "leaders are up to date": ["election restriction"],
+  "leaders only append": ["leader append-only"],
+  "logs match": ["log matching"],
+  "leaders have what is committed": ["leader completeness"],
+  "state machines agree": ["state machine safety"],
+  "who heard from a leader votes for nobody else": ["leader stickiness"],
+};
+
+/** The official name for an alias. */
+export function findAliased(typed: string, aliases: Aliases): string | undefined {
+  const wanted = plainName(typed);
+  return Object.keys(aliases).find((name) => aliases[name]!.some((alias) => plainName(alias) === wanted));
+}
+
+/** The title of an algorithm without its source, such as `Raft`. */
+export function shortenTitle(title: string): string {
+  return title.replace(/ \([^(]*\)$|, \d{4}$/, "");
+}
+
+/** The official name of the algorithm that is meant: by its name, else by its title, else by an alias. */
+export function findAlgorithmName(
+  typed: string,
+  algorithms: Readonly<Record<string, { readonly title: string }>>,
+): string | undefined {
+  if (Object.hasOwn(algorithms, typed)) return typed;
+  const names = Object.keys(algorithms);
+  const wanted = plainName(typed);
+  const isTitle = (title: string): boolean => [title, shortenTitle(title)].map(plainName).includes(wanted);
+  return (
+    names.find((name) => plainName(name) === wanted) ??
+    names.find((name) => isTitle(algorithms[name]!.title)) ??
+    names.find((name) => name === findAliased(typed, algorithmAliases))
+  );
+}
