@@ -22,7 +22,11 @@ describe("check --recovers", () => {
   test("also decides the algorithm's own claims if they are named", async () => {
     const { out, status } = await checking("bully", "--recovers", "--claim", "leaders-outrank-followers");
     expect(status).toBe(0);
-    for (const name of ["one leads again and again", "one can lead again", "leaders outrank followers"]) {
+    for (const name of [
+      "there is one leader infinitely often",
+      "one leader is always reachable",
+      "leaders outrank followers",
+    ]) {
       expect(out).toMatch(new RegExp(`✓ ${name}: +holds`));
     }
   });

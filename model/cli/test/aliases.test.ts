@@ -74,7 +74,7 @@ test("a report, its next command and a trace file are the same with aliases", as
     const trace = ["--trace", "json", "--trace-out", "trace.json"];
     const { out } = await run("check", algorithm, "--crisis", crisis, "--claim", claim);
     await run("check", algorithm, "--crisis", crisis, "--claim", claim, ...trace);
-    return [out.replace(/ in [\d.]+ s/, ""), readFileSync(join(directory, "trace.json"), "utf8")];
+    return [out.replace(/ in [\d.]+ s$/m, ""), readFileSync(join(directory, "trace.json"), "utf8")];
   };
   const official = await check("bully", "crash-and-return", "the followed lead");
   expect(official[0]).toContain("check bully --crisis crash-and-return --claim the-followed-lead");
