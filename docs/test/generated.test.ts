@@ -47,7 +47,7 @@ test.each(rows)("The reasons of $id name only claims that exist", async ({ id, a
   const quoted = [...[...argument, ...Object.values(claims)].join(" ").matchAll(/“(.*?)”/g)].map(([, name]) => name!);
   const places = [...Object.keys(claims), ...quoted].map(plainName);
   const headings = [...page.matchAll(/^###? (.*)$/gm)].map(([, heading]) => plainName(heading!));
-  headings.push(...[...page.matchAll(/Commands call this claim “(.*?)”/g)].map(([, name]) => plainName(name!)));
+  headings.push(...[...page.matchAll(/Its name in code and in files is “(.*?)”/g)].map(([, name]) => plainName(name!)));
   expect(places.filter((place) => !headings.includes(place) && !headings.includes(`never-${place}`))).toEqual([]);
 });
 

@@ -253,7 +253,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     const page = await opened("#lelann/leader-crash");
     await page.getByText("Does one always lead again?").click();
     await says(page, /violated: everything can stand still after 1 step/);
-    await page.getByRole("listitem").filter({ hasText: "One leads for good" }).getByRole("button").click();
+    await page.getByRole("listitem").filter({ hasText: "Eventually one leader stays" }).getByRole("button").click();
     await says(page, "It can stay like this forever");
     const linked = await opened("#raft/amnesia/3/?one-vote-per-term");
     await says(linked, "It has happened: this violates “one vote per term”");

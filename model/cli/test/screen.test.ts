@@ -4,7 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { rows } from "../../catalogue/index.ts";
+import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
+import { nameAmong } from "../../output/text/claims.ts";
 import { columns } from "../../output/text/layout.ts";
 import { fitToStream, isForPrograms, plainly, type Terminal } from "../process/terminal.ts";
 import { grid } from "../report/grid.ts";
@@ -97,7 +99,8 @@ test.each([
   expect(followed.status === 3 ? 0 : followed.status).toBe(status);
   if (next !== "check") return;
   expect(followed.out.split("\n").at(-1)).toBe("  npx interregnum explore trace.json");
-  expect(verdicts).toContain(JSON.parse(readFileSync(join(directory, "trace.json"), "utf8")).claim);
+  const { claim } = JSON.parse(readFileSync(join(directory, "trace.json"), "utf8"));
+  expect(verdicts).toContain(nameAmong(claim, recoveryClaims()));
 });
 
 test("--trace short has one line for each step", async () => {
