@@ -1,8 +1,10 @@
 /** The pictures of the pages on algorithms, with their captions. A test writes them. */
-import type { ForSomeAlgorithms } from "../../model/catalogue/registry.ts";
+import { recoveryClaims } from "../../model/catalogue/recoveries.ts";
+import { type ForSomeAlgorithms, registry } from "../../model/catalogue/registry.ts";
 import { roleDiagram } from "../../model/output/pages/pictures/role-diagram.ts";
 import type { Change, Role } from "../../model/output/pages/pictures/roles.ts";
 import { writePlayComment } from "../../model/output/pages/runs.ts";
+import { nameAmong } from "../../model/output/text/claims.ts";
 import { counted } from "../../model/output/text/words.ts";
 import type { PlayedRun } from "./pictures/elections.ts";
 import { drawSequence } from "./pictures/sequence.ts";
@@ -67,10 +69,11 @@ export function failurePart(algorithm: string, claim: string, run: PlayedRun): S
   const steps = counted(trace.steps.length, "step");
   const how = trace.repeatsFrom === trace.steps.length ? `after ${steps} nothing happens any more` : steps;
   const alt = "Sequence diagram of the counterexample";
+  const claims = [...registry[algorithm]!.model.claims, ...recoveryClaims()];
   return {
     picture: drawSequence(run.trace, alt),
     markdown: `${played(algorithm, "failure", alt, run)}
 
-*A shortest counterexample of “${claim}”: ${how}.*`,
+*A shortest counterexample of “${nameAmong(claim, claims)}”: ${how}.*`,
   };
 }
