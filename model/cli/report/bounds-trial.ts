@@ -1,6 +1,6 @@
 /** What `check` found in other scenarios than the given one. */
 import type { Decision, Exploration, Scenario, Trial } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
+import { nameVerdict } from "../../output/text/claims.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { listChanges } from "./check-command.ts";
 import { describeBounds } from "./left-out.ts";
@@ -8,7 +8,7 @@ import { describeBounds } from "./left-out.ts";
 /** A sentence for each run that needs more than the given scenario. */
 export function describeRefutations({ trial, scenario: given }: Decision): readonly string[] {
   return (trial?.refutations ?? []).flatMap(({ scenario, verdicts: [verdict] }) => {
-    const name = printable(claimInWords(verdict!.claim, verdict!.kind));
+    const name = printable(nameVerdict(verdict!));
     const flags = flagsFor(scenario, given);
     return flags === "" ? [] : `“${name}” is ${verdict!.kind === "sometimes" ? "seen" : "violated"} with ${flags}.`;
   });
