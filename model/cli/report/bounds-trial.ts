@@ -42,7 +42,7 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
 
 /** What the search in the scenario of an algorithm's page has added. */
 export function recordedInWords(search: Exploration): string {
-  const names = listed(search.verdicts.map(({ claim, kind }) => `“${printable(claimInWords(claim, kind))}”`));
+  const names = listed(search.verdicts.map((one) => `“${printable(nameVerdict(one))}”`));
   const bounds = describeBounds(search.scenario.bounds);
   return `The scenario of the algorithm's page has decided ${names}: ${counted(search.states, "state")}${bounds && ` with ${bounds}`}.`;
 }
