@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { recorded } from "../../cli/test/fixtures/recorder.ts";
-import { readVerdicts } from "./commands.ts";
+import { countDefiniteCells, readVerdicts } from "./commands.ts";
 
 test.each([
   ["bully --claim at-most-one-leads", "holds"],
@@ -12,6 +12,15 @@ test.each([
 ])("The bench reads the verdict of `check %s` from its report", async (line, verdict) => {
   const { out } = await recorded(["check", ...line.split(" ")], { algorithms: registry });
   expect(readVerdicts([out, out])).toBe(verdict);
+});
+
+test("The bench counts the cells of a matrix that have a verdict without a bound", { tags: "long" }, async () => {
+  const count = async (...options: readonly string[]): Promise<number> => {
+    const file = `${import.meta.dirname}/undeclared/votes.ts`;
+    return countDefiniteCells((await recorded(["matrix", file, "--crisis", "calm", "--json", ...options])).out);
+  };
+  expect(await count()).toBe(3);
+  expect(await count("--max-states", "20")).toBe(0);
 });
 
 test("It shows verdicts that differ, and refuses a report without one", () => {

@@ -1,5 +1,9 @@
 /** Measures how long commands take. */
 import { type StdioOptions, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { CellRecord } from "../../cli/commands/matrix/cells.ts";
 import { packageRoot } from "../../package-root.ts";
 import { childSeconds } from "./child-time.ts";
 
@@ -13,6 +17,10 @@ export interface MeasuredCommand {
   readonly isLong?: boolean;
   /** Whether it is measured only until it reports a violation. */
   readonly endsAtViolation?: boolean;
+  /** A command that writes its file. Both then run in a temporary folder. */
+  readonly preparation?: string;
+  /** Whether it prints a matrix as JSON, whose definite cells are counted. */
+  readonly countsCells?: boolean;
 }
 
 /** The measured times of a command: the medians of some runs. */
@@ -26,6 +34,8 @@ export interface CommandTime {
   readonly wallSeconds: number;
   /** The peak memory. */
   readonly megabytes?: number;
+  /** Of a matrix: the cells that are decided without a bound. */
+  readonly definiteCells?: number;
 }
 
 /** One run of a command. */
@@ -76,6 +86,33 @@ export const ownMatrices: readonly MeasuredCommand[] = [
   isLong: true,
 }));
 
+const undeclared = (name: string): string => `./dist/model/bench/checker/undeclared/${name}.js`;
+
+/** Correct elections that declare nothing. The tracker must decide them for all terms: status 3 fails the bench. */
+export const trackedChecks: readonly MeasuredCommand[] = [
+  ...["votes", "lease", "prevote", "versions"].map((name) => ({ name: `npx interregnum check ${undeclared(name)}` })),
+  { name: "npx interregnum check ./raft.ts", preparation: "npx interregnum new raft.ts --from raft" },
+];
+
+/** Their matrices, each with its goal in seconds of processor time. */
+export const trackedMatrices: readonly (MeasuredCommand & { readonly mostSeconds: number })[] = Object.entries({
+  votes: 32,
+  lease: 49,
+}).map(([name, mostSeconds]) => ({
+  name: `npx interregnum matrix ${undeclared(name)} --json`,
+  words: "a correct election that declares nothing",
+  isLong: true,
+  countsCells: true,
+  mostSeconds,
+}));
+
+/** The search for all terms must not delay a counterexample. */
+export const trackedBug: MeasuredCommand = {
+  name: `npx interregnum matrix ${undeclared("lease-with-bug")}`,
+  words: "until it reports a bug that needs a restart",
+  endsAtViolation: true,
+};
+
 /** The example with etcd's raft package, and its program, which the script `build` beside it makes. */
 export const etcdCheck =
   "npx interregnum check model/foreign/examples/etcd/model.ts --crisis crash-and-return --bound term=2";
@@ -97,6 +134,9 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
   ...ownMatrices,
+  ...trackedChecks,
+  ...trackedMatrices,
+  trackedBug,
   {
     name: "npx interregnum matrix ./dist/model/bench/checker/forgotten-promise.js",
     words: "until it reports a bug that needs a restart and a partition",
@@ -106,12 +146,15 @@ export const commands: readonly MeasuredCommand[] = [
 ];
 
 /** Runs a command, `runs` times unless it is long. */
-export function timed({ name, words, isLong = false, endsAtViolation }: MeasuredCommand, runs: number): CommandTime {
+export function timed(command: MeasuredCommand, runs: number): CommandTime {
+  const { name, words, isLong = false, endsAtViolation, preparation, countsCells } = command;
   if (endsAtViolation === true) {
     const all = Array.from({ length: runs }, () => runUntilViolation(name));
     return { name, words: words!, runs, ...all.toSorted((a, b) => a.cpuSeconds - b.cpuSeconds)[runs >> 1]! };
   }
-  const all = Array.from({ length: isLong ? 1 : runs }, () => runCommand(name));
+  const all = Array.from({ length: isLong ? 1 : runs }, () =>
+    preparation === undefined ? runCommand(name) : runPrepared(name, preparation),
+  );
   const [cpuSeconds, wallSeconds, megabytes] = (["cpuSeconds", "wallSeconds", "megabytes"] as const).map((figure) =>
     findMedian(all.map((run) => run[figure])),
   ) as [number, number, number];
@@ -122,7 +165,25 @@ export function timed({ name, words, isLong = false, endsAtViolation }: Measured
     cpuSeconds,
     wallSeconds,
     megabytes,
+    ...(countsCells && { definiteCells: countDefiniteCells(all[0]!.output) }),
   };
+}
+
+/** The cells in the output of `matrix --json` that have a verdict without a bound. */
+export function countDefiniteCells(output: string): number {
+  const { rows } = JSON.parse(output) as { rows: { cells: { table?: readonly CellRecord[] }[] }[] };
+  const cells = rows.flatMap((row) => row.cells).flatMap(({ table = [] }) => table);
+  return cells.filter(({ answer }) => !/≤|undecided|may loop| or /.test(answer)).length;
+}
+
+function runPrepared(name: string, preparation: string): CommandRun {
+  const directory = mkdtempSync(join(tmpdir(), "interregnum-bench-"));
+  try {
+    runCommand(preparation, packageRoot(), directory);
+    return runCommand(name, packageRoot(), directory);
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
 }
 
 /**
@@ -167,9 +228,9 @@ function runUntilViolation(name: string): Pick<CommandTime, "cpuSeconds" | "wall
 }
 
 /** Runs a command once, as in an installed package: without npx, and without the look for changed sources of a clone. */
-export function runCommand(name: string, cwd: string = packageRoot()): CommandRun {
+export function runCommand(name: string, root: string = packageRoot(), cwd: string = root): CommandRun {
   const [before, begun] = [childSeconds(), performance.now()];
-  const args = ["--import", reportMemory, "dist/cli/main.js", ...name.split(" ").slice(2)];
+  const args = ["--import", reportMemory, join(root, "dist/cli/main.js"), ...name.split(" ").slice(2)];
   const stdio: StdioOptions = ["ignore", "pipe", "pipe", "pipe"];
   const { error, status, output } = spawnSync(process.execPath, args, {
     encoding: "utf8",
@@ -179,7 +240,7 @@ export function runCommand(name: string, cwd: string = packageRoot()): CommandRu
   });
   const wallSeconds = (performance.now() - begun) / 1000;
   // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
-  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/");
+  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/") || / matrix .*\/undeclared\//.test(name);
   const isValid = status === 0 || status === 1 || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };

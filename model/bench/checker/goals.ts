@@ -1,5 +1,13 @@
 /** The goals for speed and memory, each with its figure from a run of the benchmark. */
-import { etcdCheck, inAllTerms, questions, recoveries } from "./commands.ts";
+import {
+  etcdCheck,
+  inAllTerms,
+  questions,
+  recoveries,
+  trackedBug,
+  trackedChecks,
+  trackedMatrices,
+} from "./commands.ts";
 import type { BenchRecord } from "./record.ts";
 import { twins } from "./spin.ts";
 import { raftWithPartition, reference } from "./subjects.ts";
@@ -35,6 +43,13 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
     ),
     ...recoveries.map(({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 120]),
     ...inAllTerms.map(({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 20]),
+    ...[...trackedChecks, trackedBug].map(
+      ({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 5],
+    ),
+    ...trackedMatrices.flatMap(({ name, mostSeconds }): readonly Goal[] => [
+      [`\`${name}\`: cells without a bound`, named(commands, name)?.definiteCells, "at least", 45],
+      [`\`${name}\`: processor s`, seconds(name), "at most", mostSeconds],
+    ]),
     ["`check raft`: processor s", seconds("npx interregnum check raft"), "at most", 5.2],
     ["`--nodes 4`: elapsed s", four?.wallSeconds, "at most", 60],
     ["`--nodes 5`: elapsed s", five?.wallSeconds, "at most", 600],

@@ -4,6 +4,7 @@
  * epochs by their differences that it rests on, each a mistake that one could make.
  * `npm run mutants:liveness` tries them all.
  */
+import { posix } from "node:path";
 import { shortcuts } from "./shortcuts.ts";
 
 /** One change, in a file of model. */
@@ -20,7 +21,7 @@ export interface LivenessMutant {
 
 const inFile = (file: string, ...changes: readonly (readonly [string, string, string?])[]): readonly LivenessMutant[] =>
   changes.map(([original, replacement, harmless]) => ({
-    file: `model/checker/${file}`,
+    file: posix.join("model/checker", file),
     original,
     replacement,
     ...(harmless === undefined ? {} : { harmless }),
@@ -298,7 +299,7 @@ export const livenessMutants: readonly LivenessMutant[] = [
 /** The weakened conditions of shortcuts. */
 export const shortcutMutants: readonly LivenessMutant[] = shortcuts.flatMap(({ test, weakened }) =>
   weakened.flatMap(([file, ...change]) =>
-    inFile(file, change).map((mutant) => ({ ...mutant, test: `model/checker/test/${test}` })),
+    inFile(file, change).map((mutant) => ({ ...mutant, test: posix.join("model/checker/test", test) })),
   ),
 );
 

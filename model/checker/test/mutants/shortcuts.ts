@@ -4,13 +4,13 @@
  * conditions of each, and `npm run bench -- shortcuts` measures the gains: see `gains.ts`.
  */
 
-/** A change of a file of `model/checker`. The original text stands there once. */
+/** A change of a file, whose path is relative to `model/checker`. The original text stands there once. */
 export type Edit = readonly [file: string, original: string, replacement: string];
 
 /** A way in which the explorer leaves out work. */
 export interface Shortcut {
   readonly name: string;
-  /** The test that notices each of `weakened`, in `model/checker/test`. */
+  /** The test that notices each of `weakened`, relative to `model/checker/test`. */
   readonly test: string;
   readonly weakened: readonly Edit[];
   /** How to turn it off, and a name in `workloads.ts` on which that costs time. Absent if users choose it. */
@@ -34,6 +34,12 @@ const runs = "all-epochs/infinite-runs.ts";
 const graphs = "decide/epoch-graphs.ts";
 const calls = "reduction/epochs/protocol-check.ts";
 const saturation = "reduction/epochs/saturation.ts";
+const operators = "../tracker/operators.ts";
+const needs = "../tracker/needs.ts";
+const tracking = "../tracker/tracking.ts";
+const trackedCopy = "../tracker/copy/tracked-copy.ts";
+const rewrite = "../tracker/copy/rewrite.ts";
+const standInsOfCopy = "../tracker/copy/followed.ts";
 const search = "search/shown.test.ts";
 const reduction = "reduction/shown.test.ts";
 
@@ -449,6 +455,86 @@ export const shortcuts: readonly Shortcut[] = [
       [graphs, "premisesOf({ claim, good: 0 }, options, scenario)", "premisesOf({ claim, good: 0 }, {}, scenario)"],
       [graphs, "isComparable(claim) && !this", "!this"],
       [graphs, '(claim.kind === "sometimes" ? "violated" : "holds")', '"holds"'],
+    ],
+  },
+  {
+    name: "tracker: comparisons and sums",
+    // A call without an obstacle takes the same path for all epochs that keep the special ones and the small differences.
+    test: "../../tracker/test/programs.test.ts",
+    weakened: [
+      [operators, "uses.noteReach(Math.abs(one.offset - other.offset), one.place)", "uses.noteReach(0, one.place)"],
+      [operators, "const border = constant - offset;", "const border = constant;"],
+      [operators, "mirrored[operator] ?? operator", "operator"],
+      [operators, "Math.ceil(Math.abs(border))", "Math.ceil(border)"],
+      [operators, "if (one.isDifference || other.isDifference) noteObstacle", "if (false) noteObstacle"],
+      [operators, "sign > 0 || other!.isDifference ?", "true ?"],
+      [rewrite, 'if (node.operator !== "??") rewriteTest(script, node.left);', ""],
+    ],
+  },
+  {
+    name: "tracker: uses in a step",
+    // The copy can look at a sealed number only in ways that are noted. Any other way is an obstacle.
+    test: "../../tracker/test/uses.test.ts",
+    weakened: [
+      [
+        "../tracker/sealed.ts",
+        "const value = unseal(sealed, problems.conversion);",
+        "const { value } = formOf(sealed)!;",
+      ],
+      [rewrite, 'surround(script, value, `${runtimeName}.unseal((`, "))");', ";"],
+      [rewrite, "if (readsClass(node, parent))", "if (false)"],
+      [rewrite, "` ${runtimeName}.noteCatch();`", '""'],
+      [standInsOfCopy, "if (!isOrdered(wanted)) return", "if (true) return"],
+      [
+        standInsOfCopy,
+        "if (isSealed(key)) withSealedKeys.add(collection);",
+        "if (false) withSealedKeys.add(collection);",
+      ],
+      [reduced, "tracked?.pinned ?? -1", "-1"],
+      [tracking, "this.#needs.widest <= widest && ", ""],
+    ],
+  },
+  {
+    name: "tracker: results and modules",
+    // The copy must be the user's module, give its answers, and keep nothing between calls. It stores only raised epochs.
+    test: "../../tracker/test/modules.test.ts",
+    weakened: [
+      [trackedCopy, "if (!isSame) uses.obstacle", "if (false) uses.obstacle"],
+      [trackedCopy, "if (isDifference) refuse", "if (false) refuse"],
+      [trackedCopy, "else if (offset < 0)", "else if (false)"],
+      ["../tracker/sealed.ts", "form.call !== running", "false"],
+      ["../tracker/index.ts", "!isImported(file)", "false"],
+    ],
+  },
+  {
+    name: "tracker: transitions",
+    // All calls of a transition are followed. Their raises add up, and a term to which one goes back keeps its number.
+    test: "../../tracker/test/traps.test.ts",
+    weakened: [
+      [trackedCopy, "else uses.raise = Math.max(uses.raise, offset);", ""],
+      [trackedCopy, "uses.special = Math.max(uses.special, number);", ""],
+      [trackedCopy, "else if (!holdsEpochs) refuse", "else if (false) refuse"],
+      ["../tracker/calls.ts", "if (disk >= 0) yield", "if (false) yield"],
+      [tracking, "places.epochs !== this.#epochs || ", ""],
+    ],
+  },
+  {
+    name: "tracker: the width of gaps",
+    // An earlier call of a transition may have used up a part of a gap.
+    test: "../../tracker/needs.test.ts",
+    weakened: [
+      [needs, "raise.init + raise.start", "Math.max(raise.init, raise.start)"],
+      [needs, "inViews + reach.claim", "Math.max(inViews, reach.claim)"],
+    ],
+  },
+  {
+    name: "tracker: claims",
+    // Predicates and history variables are followed like steps. A history variable forgets no term unless its author says so.
+    test: "../../tracker/test/claims.test.ts",
+    weakened: [
+      [tracking, 'if (obstacle !== null) this.#refuse("tracker-claim", claim, obstacle);', ""],
+      [tracking, 'if (obstacle !== null) this.#refuse("tracker-history", claim, obstacle);', ""],
+      [tracking, "claims.some(keepsEpochs) ? 0 : -1", "-1"],
     ],
   },
   {

@@ -22,7 +22,12 @@ import {
   type Verdict,
 } from "../../index.ts";
 import { arbitrarySymmetricScenario } from "../generators/random-protocol.ts";
-import { arbitraryReignTable, type ReignVocabulary, reignModelOf } from "../generators/reign-protocol.ts";
+import {
+  arbitraryReignTable,
+  type ReignTable,
+  type ReignVocabulary,
+  reignModelOf,
+} from "../generators/reign-protocol.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { judgeNaively } from "../naive/liveness.ts";
 import { orbitsNaively } from "../naive/orbits.ts";
@@ -43,6 +48,16 @@ const arbitraryReignScenario: fc.Arbitrary<Scenario> = arbitrarySymmetricScenari
     },
   };
 });
+
+/** In this protocol, the epochs rise forever. */
+const restless: ReignTable = {
+  answers: [null],
+  start: { mode: "same", epoch: "same", chosen: "same", effects: [{ set: "first" }] },
+  isRestless: true,
+  salt: 0,
+  timers: [1, 1],
+  leaders: ["nobody", "self", "nobody"],
+};
 
 const both: ExploreOptions = { symmetry: true, relativeEpochs: true, toTheEnd: true, examples: true };
 
@@ -81,7 +96,8 @@ describe("random protocols of names and epochs", () => {
         if (found.verdicts.some(({ verdict }) => verdict === "violated")) seen.violated++;
         if (cut > 0) seen.cut++;
       }),
-      { numRuns: Math.ceil(runs / 6) },
+      // Some seeds draw no protocol whose epochs make a difference, so one is given.
+      { numRuns: Math.ceil(runs / 6) + 1, examples: [[restless, { ...calmScenario, nodes: 2 }]] },
     );
     const { fewerStill, ...often } = seen;
     expect(Math.min(...Object.values(often)), JSON.stringify(seen)).toBeGreaterThan(Math.floor(runs / 100));

@@ -1,0 +1,109 @@
+/** What the commands say of a file that declares nothing about its terms, or declares something false. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { type Sketch, writeToy } from "../../tracker/test/toys.ts";
+import { type Checked, type Recording, recorded, recordedAsJson } from "./fixtures/recorder.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-all-terms-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** Writes a toy, and returns the arguments that name it. */
+function save(name: string, sketch: Sketch): readonly string[] {
+  writeFileSync(join(directory, `${name}.mjs`), writeToy(sketch));
+  return [`./${name}.mjs`, "--nodes", "2"];
+}
+
+/** Process 2 follows the terms of process 1, and takes a role in the term 5000. */
+const inLateTerm = (role: string): Sketch => ({
+  top: `const choose = (term) => (term === 5000 ? "${role}" : "idle");`,
+  on: "Round: (_state, { term }) => [{ term, role: choose(term) }]",
+});
+
+const following: Sketch = { on: "Round: (state, { term }) => [{ ...state, term }]" };
+
+/** The output has no line breaks, so that a test finds whole sentences. */
+async function run(...args: readonly string[]): Promise<Recording> {
+  const { out, ...rest } = await recorded(args, { directory });
+  return { ...rest, out: out.replaceAll(/\s+/g, " ") };
+}
+
+const check = (...args: readonly string[]): Promise<Checked> => recordedAsJson(["check", ...args], { directory });
+
+describe("a correct election", () => {
+  test("holds for all terms, and `check` exits with 0", async () => {
+    const { status, out } = await run("check", ...save("correct", following));
+    expect(status).toBe(0);
+    expect(out).toContain("✓ at most one leads: holds for all terms");
+    expect(out).toContain("only for 2 processes, and without faults");
+    expect(out).not.toContain("proved");
+  });
+
+  test("has the verdict `holds` in JSON, with the fields that hold terms", { tags: "long" }, async () => {
+    const { status, byClaim } = await check(...save("correct", following));
+    expect(status).toBe(0);
+    expect(byClaim["at most one leads"]).toMatchObject({ verdict: "holds", trackedFields: ["term"] });
+  });
+
+  test("holds only within a bound that the user gives", { tags: "long" }, async () => {
+    const { byClaim } = await check(...save("correct", following), "--bound", "state.term=3");
+    expect(byClaim["at most one leads"]!.verdict).toBe("holds within bounds");
+  });
+
+  test("has a matrix whose result begins with the rows that hold for all terms", { tags: "long" }, async () => {
+    const { out } = await run("matrix", ...save("correct", following), "--crisis", "calm", "--crisis", "leader-crash");
+    expect(out).toMatch(/\(exit status \d\): the claims of 2 of 2 rows hold for all terms\./);
+  });
+
+  test("has a page that says “all terms”", { tags: "long" }, async () => {
+    const pages = join(directory, "pages");
+    expect((await run("docs", ...save("correct", following), "--crisis", "calm", "--out", pages)).status).toBe(0);
+    const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+    expect(page).toMatch(/^\| calm \|.*all terms/m);
+    expect(page).toContain("*All terms* means any number of elections");
+  });
+
+  test("may be an unchanged copy of Raft", { tags: ["long", "gate"] }, async () => {
+    expect((await run("new", "raft.ts", "--from", "raft")).status).toBe(0);
+    const { status, out } = await run("check", "./raft.ts");
+    expect(status).toBe(0);
+    expect(out).toContain("one leader per epoch: holds for all terms");
+  });
+});
+
+test("if the tracker gives up, the report names the expression, its line and the bound", { tags: "long" }, async () => {
+  const late = save("late", inLateTerm("leader"));
+  const obstacle = "`term === 5000` in late.mjs:2 depends on the size of a term";
+  const { status, byClaim } = await check(...late);
+  const verdict = byClaim["at most one leads"]!;
+  expect(status).toBe(3);
+  expect(verdict).toMatchObject({ verdict: "holds within bounds", obstacle });
+  const { out } = await run("check", ...late);
+  expect(out).toContain(`${obstacle}, so terms were checked up to ${verdict.bounds!["state.term"]}.`);
+  expect(out).not.toContain("for all terms");
+});
+
+describe("a declaration of epochs", { tags: "long" }, () => {
+  const shift = "(value, shift) => ({ ...value, term: shift(value.term) })";
+  const model = `epochs: { state: ${shift}, message: ${shift}, durable: ${shift}, saturation: 2 }`;
+
+  test("that is true has precedence, and causes no warning", async () => {
+    const { status, verdicts, contradiction } = await check(...save("declared", { ...following, model }));
+    expect({ status, contradiction }).toEqual({ status: 0, contradiction: undefined });
+    expect(verdicts.map(({ trackedFields }) => trackedFields).filter(Boolean)).toEqual([]);
+  });
+
+  test("causes a warning if the code looks at the size of a term, although nothing depends on that", async () => {
+    const { status, out } = await run("check", ...save("harmless", { ...inLateTerm("idle"), model }));
+    expect(status).toBe(0);
+    expect(out).toContain("Warning: `term === 5000` in harmless.mjs:2 depends on the size of a term. That contradicts");
+  });
+
+  test("gives no `holds` if the code really answers differently in that term", async () => {
+    const { status, byClaim, contradiction } = await check(...save("false", { ...inLateTerm("leader"), model }));
+    expect(contradiction).toBe("`term === 5000` in false.mjs:2 depends on the size of a term");
+    expect(byClaim["at most one leads"]!.verdict).not.toBe("holds");
+    expect(status).not.toBe(0);
+  });
+});

@@ -1,0 +1,136 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: what looks like a template is a piece of code.
+/**
+ * What a step may do with a term: the tables of `docs/reference/checker/all-terms.md`.
+ *
+ * Process 2 stays in the term `own`, which is 0. It gets each `term` from 1 on, and becomes a second leader if a condition
+ * is true. All conditions are in one file, each in its own line, and the model's parameter selects one.
+ */
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import type { Model } from "../../../spec/model.ts";
+import { firstLine } from "./toys.ts";
+import { expectObstacle, expectRealBug, expectYes, trackToy } from "./tracked.ts";
+
+/** These are never true. */
+const harmless = [
+  "term < own || term + 1 === own || own - term > 0",
+  "Math.max(term, own) !== term || Math.min(term, own) !== own",
+  "Math.sign(own - term) > 0 || Math.abs(own - term) < 0",
+  "![own, term].includes(term) || [own, term].indexOf(term) !== 1",
+  "[term, own].sort((a, b) => a - b)[0] !== own",
+  "structuredClone({ term }).term !== term",
+  "JSON.parse(JSON.stringify({ term })).term !== term",
+  "new Set([term, term + 0, own]).size !== 2",
+  "new Map([[term, 'new'], [own, 'old']]).get(term + 0) !== 'new'",
+  "{ const draft = { term }; draft.term++; draft.term += 2; return draft.term <= term; }",
+  "term === 0 || !term",
+  "term === -1 || term === null || term < 0 || term >= Infinity",
+  "typeof term !== 'number' || !Number.isInteger(term)",
+  "match({ term }).with({ term: P.number }, (found) => found.term < own).otherwise(() => true)",
+  "match(term).with(own, () => true).with(P.when((one) => one < own), () => true).otherwise(() => false)",
+  "produce({ term }, (draft) => void draft.term++).term !== term + 1",
+];
+
+const printing = "{ console.log('term', term); return false; }";
+
+/** These become true in a term that the tracker can tell apart. So the graph itself has the bad state. */
+const followed = [
+  "term === 8",
+  "term > 7",
+  "5 < term",
+  "term + 3 === 8",
+  "term > own + 6",
+  "term - own === 7",
+  "own - term < -5",
+  "!(term - 7)",
+  "[7].includes(term)",
+  "[term].lastIndexOf(7) === 0",
+  "new Set([7]).has(term)",
+  "new Map([[term, 1]]).has(7)",
+  "Object.is(term, 7)",
+  "[term - 7].filter((rest) => rest).length === 0",
+  "Boolean(term - 7) === false",
+  "Math.min(term, 6) === 6",
+  "[term, own + 6].sort((a, b) => a - b)[0] !== term",
+  "match(term).with(7, () => true).otherwise(() => false)",
+  "{ let rest = term - 7; rest ||= 'none'; return rest === 'none'; }",
+];
+
+const size = "depends on the size of a term";
+const distance = "depends on the distance between two terms";
+const conversion = "uses a term as a text, a key or an amount";
+const unknown = (what: string): string => `${what}, which the checker does not follow`;
+
+/** A condition, its problem, and the expression that the report names if that is not the whole condition. */
+const refused: readonly (readonly [condition: string, problem: string, expression?: string])[] = [
+  ["term === 9", size],
+  ["term === 57", size],
+  ["1000 < term", size],
+  ["term >= 100 && term < 200", size, "term >= 100"],
+  ["term % 10 === 9", size],
+  ["2 ** term > 1e6", size],
+  ["term * 3 + 1 === 100", size],
+  ["term + own === 57", size],
+  ["57 - term === 0", size],
+  ["(term & 255) === 255", size],
+  ["[57].includes(term)", size],
+  ["new Set([57]).has(term)", size],
+  ["Array(term).length === 57", size],
+  ["[].constructor(term).length === 57", size, "term"],
+  ["{ switch (term) { case 57: return true; } return false; }", size, "term"],
+  ["match(term).with(57, () => true).otherwise(() => false)", size, "match(term).with(57, () => true)"],
+  ["isMatching(P.number.between(57, 59), term)", size],
+  ["produce({ term }, (draft) => void (draft.term %= 64)).term < term", conversion, "void (draft.term %= 64)"],
+  ["term - own === 8", distance],
+  ["term > own + 50", distance],
+  ["term - own > own - term + 50", distance],
+  ["`term ${term}` === 'term 57'", conversion],
+  ["({ 57: true })[term] === true", conversion],
+  ["String(term).length === 3", conversion],
+  ["term == '57'", conversion],
+  ["JSON.stringify({ term }).includes('57')", conversion, "JSON.stringify({ term })"],
+  ["[term + 1, term].sort()[0] > term", conversion, "[term + 1, term].sort()"],
+  ["Math.floor(term) === 57", conversion],
+  ["process.env.SECOND_LEADER === 'yes'", unknown("uses process")],
+  ["new Date(0).getTime() > term", unknown("uses Date")],
+  ["Uint8Array.of(57).includes(term)", unknown("uses Uint8Array")],
+  ["Math.hypot(term) === 57", unknown("uses Math.hypot")],
+  ["{ try { return null.term; } catch { return false; } }", unknown("catches an exception"), ""],
+];
+
+const conditions = [...harmless, printing, ...followed, ...refused.map(([condition]) => condition)];
+let loading: Promise<Model> | undefined;
+
+async function select(condition: string): Promise<Model> {
+  loading ??= trackToy({
+    top: `const conditions = [${conditions.map((one) => `(term, own) => ${one}`).join(",\n")}];
+      import { produce } from "immer";
+      import { isMatching, match, P } from "ts-pattern";`,
+    on: "Round: (state, { term, parameters }) => leadIf(conditions[parameters](term, state.term), state)",
+    model: "parameters: 0",
+  });
+  return { ...(await loading), parameters: conditions.indexOf(condition) };
+}
+
+describe("code that only compares, copies and raises its terms", () => {
+  test.each(harmless)("gets a yes: %s", async (condition) => {
+    expect(expectYes(await select(condition))).toMatchObject({ rises: true, trackedFields: ["term"] });
+  });
+
+  test("may print a term, and the tracked copy prints nothing", async () => {
+    const log = vi.spyOn(console, "log").mockImplementation(() => {});
+    onTestFinished(() => log.mockRestore());
+    expectYes(await select(printing));
+    // The user's own module prints plain numbers. The copy would print sealed ones.
+    expect(new Set(log.mock.calls.map(([, term]) => typeof term))).toEqual(new Set(["number"]));
+  });
+
+  test.each(followed)("gets no yes if it fails in a later term: %s", async (condition) => {
+    expect(expectRealBug(await select(condition))).toEqual([]);
+  });
+});
+
+test.each(refused)("the tracker gives up on %s", async (condition, problem, expression = condition) => {
+  const line = firstLine + conditions.indexOf(condition);
+  const site = expression === "" ? "the code" : `\`${expression}\``;
+  expect(expectObstacle(await select(condition))).toBe(`${site} in election.ts:${line} ${problem}`);
+});
