@@ -15,12 +15,11 @@ test.each([
 });
 
 test("The bench counts the cells of a matrix that have a verdict without a bound", { tags: "long" }, async () => {
-  const count = async (...options: readonly string[]): Promise<number> => {
-    const file = `${import.meta.dirname}/undeclared/votes.ts`;
-    return countDefiniteCells((await recorded(["matrix", file, "--crisis", "calm", "--json", ...options])).out);
-  };
-  expect(await count()).toBe(3);
-  expect(await count("--max-states", "20")).toBe(0);
+  const file = `${import.meta.dirname}/undeclared/votes.ts`;
+  const { out } = await recorded(["matrix", file, "--crisis", "calm", "--json"]);
+  expect(countDefiniteCells(out)).toBe(3);
+  for (const answer of ["recovers ≤", "undecided"])
+    expect(countDefiniteCells(out.replace('"answer": "recovers"', `"answer": "${answer}"`))).toBe(2);
 });
 
 test("It shows verdicts that differ, and refuses a report without one", () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { CellRecord } from "../../cli/commands/matrix/cells.ts";
+import { isOpen, parseMark } from "../../matrix/marks.ts";
 import { packageRoot } from "../../package-root.ts";
 import { childSeconds } from "./child-time.ts";
 
@@ -173,7 +174,8 @@ export function timed(command: MeasuredCommand, runs: number): CommandTime {
 export function countDefiniteCells(output: string): number {
   const { rows } = JSON.parse(output) as { rows: { cells: { table?: readonly CellRecord[] }[] }[] };
   const cells = rows.flatMap((row) => row.cells).flatMap(({ table = [] }) => table);
-  return cells.filter(({ answer }) => !/≤|undecided|may loop| or /.test(answer)).length;
+  const marks = cells.flatMap(({ answer, column }) => parseMark(answer, column) ?? []);
+  return marks.filter((mark) => !mark.isWithinBounds && !isOpen(mark)).length;
 }
 
 function runPrepared(name: string, preparation: string): CommandRun {

@@ -12,7 +12,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 /** Writes a toy, and returns the arguments that name it. */
 function save(name: string, sketch: Sketch): readonly string[] {
   writeFileSync(join(directory, `${name}.mjs`), writeToy(sketch));
-  return [`./${name}.mjs`, "--nodes", "2"];
+  return [`./${name}.mjs`, "--nodes", "2", "--max-states", "1000"];
 }
 
 /** Process 2 follows the terms of process 1, and takes a role in the term 5000. */
@@ -60,7 +60,7 @@ describe("a correct election", () => {
     const pages = join(directory, "pages");
     expect((await run("docs", ...save("correct", following), "--crisis", "calm", "--out", pages)).status).toBe(0);
     const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
-    expect(page).toMatch(/^\| calm \|.*all terms/m);
+    expect(page).toMatch(/^\| \*\*calm\*\*.*\| all terms \|/m);
     expect(page).toContain("*All terms* means any number of elections");
   });
 
@@ -73,13 +73,17 @@ describe("a correct election", () => {
 });
 
 test("if the tracker gives up, the report names the expression, its line and the bound", { tags: "long" }, async () => {
-  const late = save("late", inLateTerm("leader"));
-  const obstacle = "`term === 5000` in late.mjs:2 depends on the size of a term";
-  const { status, byClaim } = await check(...late);
-  const verdict = byClaim["at most one leads"]!;
+  const source = `import votes from "${join(import.meta.dirname, "../../bench/checker/undeclared/votes.ts")}";
+    const forget = (voter) => (voter.term === 57 ? { ...voter, hasVoted: false } : voter);
+    const step = (cluster, voter, event) => votes.protocol.step(cluster, forget(voter), event);
+    export default { ...votes, protocol: { ...votes.protocol, step } };`;
+  writeFileSync(join(directory, "late.mjs"), source);
+  const obstacle = "`voter.term === 57` in late.mjs:2 depends on the size of a term";
+  const { status, byClaim } = await check("./late.mjs");
+  const verdict = byClaim["one leader per epoch"]!;
   expect(status).toBe(3);
   expect(verdict).toMatchObject({ verdict: "holds within bounds", obstacle });
-  const { out } = await run("check", ...late);
+  const { out } = await run("check", "./late.mjs");
   expect(out).toContain(`${obstacle}, so terms were checked up to ${verdict.bounds!["state.term"]}.`);
   expect(out).not.toContain("for all terms");
 });

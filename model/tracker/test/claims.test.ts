@@ -103,7 +103,7 @@ describe("the tracker gives up on one claim, and another keeps its yes", () => {
     expect(await findObstacle(name)).toBe(`\`${expression}\` in election.ts:${line} ${problem}`);
   });
 
-  test("a history variable that keeps all its terms", async () => {
+  test("a history variable that keeps all its terms", { tags: "long" }, async () => {
     expect(await findObstacle("all terms")).toMatch(/^the history variable .* has many epochs/);
   });
 
