@@ -129,7 +129,11 @@ describe("code that only compares, copies and raises its terms", () => {
   });
 });
 
-test.each(refused)("the tracker gives up on %s", async (condition, problem, expression = condition) => {
+const refusals = refused.map(
+  ([condition, problem, expression = condition]) => [condition, problem, expression] as const,
+);
+
+test.each(refusals)("the tracker gives up on %s", async (condition, problem, expression) => {
   const line = firstLine + conditions.indexOf(condition);
   const site = expression === "" ? "the code" : `\`${expression}\``;
   expect(expectObstacle(await select(condition))).toBe(`${site} in election.ts:${line} ${problem}`);
