@@ -34,13 +34,14 @@ test.each<readonly [string, special: number, reach: number]>([
   ["a >= 0 && a > -1 && a < Infinity && a < Number.MAX_SAFE_INTEGER", -1, 0],
   ["a === null || a == undefined || a === 'a' || a === true", -1, 0],
   ["Math.max(0, a)", -1, 0],
+  ["5 - a > 2", 0, 3],
 ])("%s makes the epochs up to %i special, and has the reach %i", (expression, special, reach) => {
   expect(findUses(expression)).toMatchObject({ special, reach, obstacle: null });
 });
 
 test.each<readonly [string, keyof typeof problems]>([
   ["a + b", "size"],
-  ["5 - a", "size"],
+  ["a + 2 ** 52", "size"],
   ["a + 0.5", "size"],
   ["a * 1", "size"],
   ["Object(a)", "size"],

@@ -105,7 +105,9 @@ describe("a declaration of epochs", { tags: "long" }, () => {
   });
 
   test("gives no `holds` if the code really answers differently in that term", async () => {
-    const { status, byClaim, contradiction } = await check(...save("false", { ...inLateTerm("leader"), model }));
+    // A term in a text is no contradiction, and must not hide the one that follows it.
+    const on = "Round: (_state, { term }) => (String(term), [{ term, role: choose(term) }])";
+    const { status, byClaim, contradiction } = await check(...save("false", { ...inLateTerm("leader"), on, model }));
     expect(contradiction).toBe("`term === 5000` in false.mjs:2 depends on the size of a term");
     expect(byClaim["at most one leads"]!.verdict).not.toBe("holds");
     expect(status).not.toBe(0);

@@ -7,6 +7,7 @@ import { followed } from "./followed.ts";
 import { allowedGlobals, Realm } from "./realm.ts";
 
 const realm = new Realm();
+realm.variables.endLoading();
 const evaluate = (code: string): unknown => runInContext(code, realm.context);
 
 /** The obstacle that a call notes, whether or not it throws. */
@@ -86,13 +87,25 @@ test("every global is allowed or refused, also those that only Node has", () => 
   const others = [...names, "require"].filter((name) => !allowedGlobals.includes(name));
   expect(others).toEqual(expect.arrayContaining(["process", "fetch", "setTimeout", "eval", "Date", "Promise"]));
   expect(
-    others.filter((name) => findProblem(() => evaluate(`globalThis[${JSON.stringify(name)}]`)) === undefined),
+    others.filter((name) => findProblem(() => evaluate(`globalThis[${JSON.stringify(name)}].part`)) === undefined),
   ).toEqual([]);
   expect(simpleGlobals.filter((name) => findProblem(() => evaluate(name)) !== undefined)).toEqual([]);
 });
 
 test.each(["Function('return 1')", "(() => {}).constructor('return 1')"])("%s is refused", (code) => {
   expect(findProblem(() => evaluate(code))).toMatch(/^uses Function/);
+});
+
+test.each(["new Date(0)", "Date()", "Object.keys(process)", "'env' in process", "process = 1"])(
+  "%s is refused",
+  (code) => {
+    expect(findProblem(() => evaluate(code))).toMatch(/^uses (Date|process)/);
+  },
+);
+
+test("a library may ask whether a refused global exists, and whether a value is its instance", () => {
+  expect(findProblem(() => evaluate("typeof WeakRef + ({} instanceof Date)"))).toBeUndefined();
+  expect(evaluate("[typeof WeakRef, {} instanceof Date].join(' ')")).toBe("function false");
 });
 
 test("the checker's own built-in functions stay as they are", () => {

@@ -74,6 +74,44 @@ describe("a variable of the module", () => {
       `\`term > highest\` ${site} uses a term that a variable of the module has kept from an earlier call`,
     );
   });
+
+  test.each([
+    ["a counter", "const stats = { elections: 0 }; const note = () => stats.elections++;"],
+    ["a cache", "const stats = new Set(); const note = () => stats.add('seen');"],
+    ["a variable of a factory", "const note = (() => { let stats = 0; return () => stats++; })();"],
+  ])("may not be changed by a call: %s", async (_what, top) => {
+    const model = await trackToy({ top, on: "Round: (state) => (note(), [state])" });
+    expect(expectObstacle(model)).toBe("the variable `stats` is no part of a state, but calls change it");
+  });
+});
+
+test("an import runs in the copy, too, although its package says that it has no side effects", async () => {
+  const model = await trackToy({
+    top: 'import { rules } from "./rules.ts"; import "./setup.ts";',
+    on: "Round: (state, { term }) => leadIf(rules.isTurn(term), state)",
+    files: {
+      "package.json": '{ "type": "module", "sideEffects": false }',
+      "rules.ts": "export const rules = { isTurn: () => false };",
+      "setup.ts": 'import { rules } from "./rules.ts"; rules.isTurn = (term) => term === 57;',
+    },
+  });
+  expect(expectObstacle(model)).toBe("`term === 57` in setup.ts:1 depends on the size of a term");
+});
+
+test("a reducer of Redux Toolkit is followed", { tags: "long" }, async () => {
+  const model = await trackToy({
+    top: `const isTurn = (term, own, isBroken) => (isBroken ? term === 57 : term < own);
+      import { createSlice } from "@reduxjs/toolkit";
+      const hear = (draft, { payload: { term, parameters } }) => {
+        if (isTurn(term, draft.term, parameters)) draft.role = "leader";
+        draft.term = term;
+      };
+      const { reducer, actions } = createSlice({ name: "member", initialState: {}, reducers: { hear } });`,
+    on: "Round: (state, context) => [reducer(state, actions.hear(context))]",
+    model: "parameters: false",
+  });
+  expectYes(model);
+  expect(expectObstacle({ ...model, parameters: true })).toBe(`\`term === 57\` ${site} depends on the size of a term`);
 });
 
 describe("the tracker gives up on a file that", () => {

@@ -52,12 +52,13 @@ test("with sealed numbers, it has them too, unless it notes an obstacle", () => 
 const tried = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 13, 57, 58, 1000];
 const allTriples = tried.flatMap((a) => tried.flatMap((b) => tried.map((c) => [a, b, c])));
 
-/** Whether other epochs keep the special ones, and the differences up to the reach. */
+/** Whether other epochs keep the special ones, and the differences up to the reach. A special 0 counts as an epoch. */
 function areAlike(epochs: readonly number[], others: readonly number[], { special, reach }: Uses): boolean {
   const clamp = (difference: number): number => Math.max(-reach - 1, Math.min(reach + 1, difference));
   return epochs.every(
     (epoch, i) =>
       Math.min(epoch, special + 1) === Math.min(others[i]!, special + 1) &&
+      (special < 0 || clamp(epoch) === clamp(others[i]!)) &&
       clamp(epoch - epochs.at(i - 1)!) === clamp(others[i]! - others.at(i - 1)!),
   );
 }

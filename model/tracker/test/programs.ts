@@ -34,6 +34,7 @@ const templates = {
   `),
   comparisons: split(`
     (#t #c #t) ¦ (#t #c #t) ¦ (#t #c #n) ¦ (#n #c #t) ¦ (#t - #t #c #n) ¦ (#n #c #t - #t) ¦ (#k - (#t - #t) #c #n)
+    (#k - #t #c #n) ¦ [#t, -1, #k].sort((p, q) => p - q).indexOf(#t)
     (Math.abs(#t - #t) #c #n) ¦ Math.sign(#t - #t) ¦ (#t #c #o) ¦ (!#t) ¦ (!(#t - #t)) ¦ (typeof #t) ¦ Boolean(#t)
     [#t, #k].includes(#t) ¦ [#t, #t].indexOf(#k) ¦ new Set([#t, #t, #k]).size ¦ new Map([[#t, "found"]]).get(#t)
     Object.is(#t, #t) ¦ Number.isInteger(#t) ¦ [#t, #t].filter((p) => p).length ¦ [#t, #t].findIndex((p) => p - #t)

@@ -12,6 +12,8 @@ export interface Sketch {
   readonly claims?: string;
   /** Properties of the model. */
   readonly model?: string;
+  /** The texts of further files beside it, by their names. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 export const firstLine = 2;

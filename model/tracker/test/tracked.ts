@@ -31,6 +31,7 @@ export async function trackToy(sketch: Sketch, isImported: (file: string) => boo
     const file = join(directory, "election.ts");
     symlinkSync(findInRepository("node_modules"), join(directory, "node_modules"), "junction");
     writeFileSync(file, writeToy(sketch).replace('"interregnum"', JSON.stringify(findInRepository("spec/index.ts"))));
+    for (const [name, text] of Object.entries(sketch.files ?? {})) writeFileSync(join(directory, name), text);
     const model = modelIn({ ...(await import(file)) }, file);
     return await trackModel(model, { file, directory, offered: offeredImports }, isImported);
   } finally {

@@ -91,14 +91,14 @@ describe("a counter that rises in step with the term", () => {
     });
 
   test("stays a part of the state if it has an end", async () => {
-    const model = await counting("rounds === 19");
-    expect(expectRealBug(model, pair, 22)).toEqual([]);
+    const model = await counting("rounds === 30");
+    expect(expectRealBug(model, pair, 33)).toEqual([]);
     expect(expectYes(vary(model, "tired")).trackedFields).toEqual(["term"]);
   });
 
   test("is an obstacle if its end is far away", async () => {
     expect(expectObstacle(await counting("rounds === 500"))).toBe(
-      `“rounds” grows like a term, and \`rounds === 500\` ${site} depends on the size of a term`,
+      `“rounds” seems to grow like a term, and \`rounds === 500\` ${site} depends on the size of a term`,
     );
   });
 });

@@ -467,7 +467,7 @@ export const shortcuts: readonly Shortcut[] = [
       [operators, "mirrored[operator] ?? operator", "operator"],
       [operators, "Math.ceil(Math.abs(border))", "Math.ceil(border)"],
       [operators, "if (one.isDifference || other.isDifference) noteObstacle", "if (false) noteObstacle"],
-      [operators, "sign > 0 || other!.isDifference ?", "true ?"],
+      [operators, "else if (isSubtracted) currentUses().noteSpecial(0, source.place);", ""],
       [rewrite, 'if (node.operator !== "??") rewriteTest(script, node.left);', ""],
     ],
   },
@@ -504,6 +504,8 @@ export const shortcuts: readonly Shortcut[] = [
       [trackedCopy, "else if (offset < 0)", "else if (false)"],
       ["../tracker/sealed.ts", "form.call !== running", "false"],
       ["../tracker/index.ts", "!isImported(file)", "false"],
+      [tracking, "if (variable !== undefined) throw", "if (false) throw"],
+      ["../tracker/copy/bundle.ts", "sideEffects: !found.path.startsWith(compiled)", ""],
     ],
   },
   {
