@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { recorded } from "../../cli/test/fixtures/recorder.ts";
-import { readVerdicts } from "./commands.ts";
+import { countDefiniteCells, readVerdicts } from "./commands.ts";
 
 test.each([
   ["bully --claim at-most-one-leads", "holds"],
@@ -12,6 +12,14 @@ test.each([
 ])("The bench reads the verdict of `check %s` from its report", async (line, verdict) => {
   const { out } = await recorded(["check", ...line.split(" ")], { algorithms: registry });
   expect(readVerdicts([out, out])).toBe(verdict);
+});
+
+test("The bench counts the cells of a matrix that have a verdict without a bound", { tags: "long" }, async () => {
+  const file = `${import.meta.dirname}/undeclared/votes.ts`;
+  const { out } = await recorded(["matrix", file, "--crisis", "calm", "--json"]);
+  expect(countDefiniteCells(out)).toBe(3);
+  for (const answer of ["recovers ≤", "undecided"])
+    expect(countDefiniteCells(out.replace('"answer": "recovers"', `"answer": "${answer}"`))).toBe(2);
 });
 
 test("It shows verdicts that differ, and refuses a report without one", () => {
