@@ -10,7 +10,8 @@
  * - the difference of two such epochs, as in the comparison function `(a, b) => a - b`.
  *
  * **Invariant.** A call without an obstacle takes the same path with any other epochs, under two conditions. The epochs up
- * to `special` stay as they are. And the difference of any two stays the same, or it is above `reach` before and after.
+ * to `special` stay as they are. And the difference of any two, the special ones included, stays the same, or it is above
+ * `reach` before and after.
  *
  * **Example.** `message.term > state.term + 1` compares offsets of 0 and 1. Its answer can change between the differences 1
  * and 2, but no further, so `reach` is 1. `term === 0` makes 0 special. `term % 3` is an obstacle.
