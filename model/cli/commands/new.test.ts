@@ -47,9 +47,14 @@ describe("a new protocol", () => {
     expect((await recordedAsJson(["check", "./changed.ts"], { directory })).status).toBe(1);
   });
 
-  test("from Raft comes with the bounds that a file lacks", async () => {
+  test("from Paxos comes with the bounds that a file lacks", async () => {
+    const { out } = await recorded(["new", "ballots.ts", "--from", "paxos"], { directory });
+    expect(out).toContain("npx interregnum check ./ballots.ts --bound epoch=3 --bound ballot=7");
+  });
+
+  test("from Raft needs no bound", async () => {
     const { out } = await recorded(["new", "mine.ts", "--from", "raft"], { directory });
-    expect(out).toContain("npx interregnum check ./mine.ts --bound term=2");
+    expect(out).toContain("npx interregnum check ./mine.ts\n");
   });
 
   test("overwrites nothing", async () => {
