@@ -1,9 +1,11 @@
 /** The calls that a search has made, in the form in which the tracked copy repeats them. */
+import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
+import type { Setting } from "../checker/all-epochs/index.ts";
 import type { ProtocolCache } from "../checker/semantics/protocol-cache.ts";
 import type { Kind } from "./needs.ts";
-import { type Place, roots } from "./places.ts";
+import { elsewhere, type Place, roots } from "./places.ts";
 
 /** Copies values between the checker and the tracked copy, for one call. */
 export interface Border {
@@ -29,10 +31,37 @@ export interface Call {
 /** The functions of a tracked copy. States are plain data here, even if the model has a `plainState`. */
 export interface Functions {
   readonly protocol: Protocol;
+  /** The optional functions of the model. */
+  readonly model: Partial<Model>;
   /** A state as the claims of the copy get it. */
   decode(data: unknown): unknown;
   /** The twin of a predicate, or of the function `next` of a history variable; `undefined` if the file has none. */
   findTwin(original: object): ((...given: unknown[]) => unknown) | undefined;
+}
+
+/**
+ * All calls that come before the first step, as one. They get no epoch, but they may store a setting that later calls read.
+ * Without them, the tracked copy would be another program than the user's own module.
+ */
+export function describeSetUp({ scenario, parameters, configurations }: Setting): Call {
+  return {
+    kind: "init",
+    name: "the start of the protocol",
+    answer: null,
+    repeat({ protocol, model }, border) {
+      const enter = (value: unknown): never => border.enter(value, elsewhere) as never;
+      model.configurations?.(scenario.nodes, enter(parameters));
+      for (const configuration of configurations) {
+        model.initialStates?.(enter(configuration));
+        for (const self of configuration.processes) {
+          protocol.timers(enter({ ...configuration, self }));
+          protocol.init(enter({ ...configuration, self }));
+          model.requests?.(self, enter(configuration));
+        }
+      }
+      return null;
+    },
+  };
 }
 
 /** Reads the log of a state space, each call once. */
@@ -63,7 +92,7 @@ export class NewCalls {
     const done = this.#done;
     while (done.boots < boots.length) {
       const [configuration, position, disk, local] = boots[done.boots++]!;
-      // Without a disk, `init` gets no epoch. The graph pins the epochs to which a process can go back in that way.
+      // Without a disk, `init` belongs to the set-up. The graph pins the epochs to which a process can go back in that way.
       if (disk >= 0) yield this.#describeInit(this.#cache.cluster(configuration, position), disk, local);
     }
     while (done.durables < durables.length) yield this.#describeDurable(durables[done.durables++]!);

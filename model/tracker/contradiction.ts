@@ -5,7 +5,7 @@
  * It may be harmless, as before a log line. So the declaration only counts as false if it fails its test at that term.
  */
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import type { Contradiction, Setting } from "../checker/all-epochs/index.ts";
+import type { Examination, Setting } from "../checker/all-epochs/index.ts";
 import { alikeInAllEpochs, raiseAll } from "../checker/reduction/epochs/gaps.ts";
 import { EpochsCheck } from "../checker/reduction/epochs/protocol-check.ts";
 import { RelativeEpochs } from "../checker/reduction/epochs/relative.ts";
@@ -18,12 +18,12 @@ import { roots } from "./places.ts";
 import { problems, Uses } from "./sealed.ts";
 import { walkThroughElections } from "./walk.ts";
 
-/** Such a use in the calls of a walk, at best one that fails the test; `null` if there is none. */
-export function findContradiction(copy: TrackedCopy, setting: Setting): Contradiction | null {
+/** Such a use in the calls of a walk, at best one that fails the test. */
+export function examineDeclaration(copy: TrackedCopy, setting: Setting): Examination {
   const { model, scenario } = setting;
   const declared = model.epochs!;
   // The tracker knows no periods.
-  if (declared.period !== undefined) return null;
+  if (declared.period !== undefined) return {};
   const space = walkThroughElections(setting);
   const calls = new NewCalls(space.protocol);
   const shifted = [...calls.listValues()].flatMap(([value, root]) => {
@@ -39,19 +39,26 @@ export function findContradiction(copy: TrackedCopy, setting: Setting): Contradi
     problems: [problems.size, ...(saturation === undefined ? [] : [problems.distance])] as readonly string[],
   };
   // By the highest epoch that is special in a call.
-  const found = new Map<number, Contradiction>();
+  const found = new Map<number, string>();
+  let unfollowed: string | undefined;
   for (const call of calls.listCalls()) {
     // Without restarts, a process starts only in its first epoch.
     if (call.kind === "start" && scenario.restarts === 0) continue;
     const uses = copy.check(call, epochs, new Uses(tolerance));
     const { obstacle, special } = uses;
-    if (obstacle === null || !tolerance.problems.includes(obstacle.problem) || found.has(special)) continue;
+    if (obstacle === null || found.has(special)) continue;
+    if (!tolerance.problems.includes(obstacle.problem)) {
+      // The call has ended early in the copy, or has gone another way. Whatever comes later in it is unseen.
+      unfollowed ??= copy.describe(call, epochs, uses, { special: tolerance.special, reach: tolerance.reach });
+      continue;
+    }
     const use = copy.describe(call, epochs, uses, { ...tolerance, special: Math.max(0, special - 1) });
     const error = testAround(space, setting, special);
-    if (error !== undefined) return { use, error };
-    found.set(special, { use });
+    if (error !== undefined) return { contradiction: use, error };
+    found.set(special, use);
   }
-  return [...found.values()][0] ?? null;
+  const [contradiction] = found.values();
+  return contradiction === undefined ? { unfollowed } : { contradiction };
 }
 
 /** Repeats all calls with each of their epochs at a special one, and just above it. Returns the error of that test, if any. */

@@ -26,15 +26,15 @@
 import { relative } from "node:path";
 import type { Model } from "../../spec/model.ts";
 import {
-  type Contradiction,
+  type Examination,
   type Setting,
   type Tracker,
   type Tracking,
   withTracker,
 } from "../checker/all-epochs/index.ts";
 import { canonical } from "../checker/util/canonical-json.ts";
-import { NewCalls } from "./calls.ts";
-import { findContradiction } from "./contradiction.ts";
+import { describeSetUp, NewCalls } from "./calls.ts";
+import { examineDeclaration } from "./contradiction.ts";
 import { type Bundle, bundleModule, type Module } from "./copy/bundle.ts";
 import { LoadObstacle, TrackedCopy } from "./copy/tracked-copy.ts";
 import { Guess } from "./guess.ts";
@@ -70,7 +70,7 @@ class ModuleTracker implements Tracker {
   readonly #bundle: Bundle | LoadObstacle;
   #copy: TrackedCopy | LoadObstacle | undefined;
   readonly #guesses = new Map<string, Guess>();
-  readonly #contradictions = new Map<string, Contradiction | null>();
+  readonly #examinations = new Map<string, Examination>();
 
   constructor(model: Model, bundle: Bundle | LoadObstacle) {
     this.#model = model;
@@ -78,17 +78,24 @@ class ModuleTracker implements Tracker {
   }
 
   begin(setting: Setting, isGrowing: boolean): Tracking | null {
-    const copy = this.#load();
-    if (copy instanceof LoadObstacle) throw giveUp(copy.message);
+    const copy = this.#setUp(setting);
+    if (typeof copy === "string") throw giveUp(copy);
     const guess = new Guess(remember(this.#guesses, setting, () => guessByWalk(copy, setting)));
     // The epoch of `leadership` is always among them.
     return isGrowing || guess.places.epochs.size > 1 ? new FollowedSearch(copy, guess, setting) : null;
   }
 
-  examine(setting: Setting): Contradiction | null {
+  examine(setting: Setting): Examination {
+    return remember(this.#examinations, setting, () => {
+      const copy = this.#setUp(setting);
+      return typeof copy === "string" ? { unfollowed: copy } : examineDeclaration(copy, setting);
+    });
+  }
+
+  /** The copy, ready for the steps of a setting; or why there is none. */
+  #setUp(setting: Setting): TrackedCopy | string {
     const copy = this.#load();
-    if (copy instanceof LoadObstacle) return null;
-    return remember(this.#contradictions, setting, () => findContradiction(copy, setting));
+    return copy instanceof LoadObstacle ? copy.message : (copy.setUp(describeSetUp(setting)) ?? copy);
   }
 
   #load(): TrackedCopy | LoadObstacle {

@@ -45,7 +45,7 @@ import type { Subject } from "./reduced-space.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
 import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
-export { type Contradiction, type Setting, type Tracker, withTracker } from "./tracker.ts";
+export { type Examination, type Setting, type Tracker, withTracker } from "./tracker.ts";
 export { type Findings, findTracker, type Tracking };
 
 /** Whether a model declares what the search needs or has a tracker, and the scenario can have a finite graph. */
@@ -76,7 +76,7 @@ export function* searchAllEpochs(
   options: SearchOptions,
 ): Generator<Progress, Outcome> {
   const configurations = configurationsOf(model, scenario.nodes, options.parameters);
-  const setting = { model, scenario: { ...scenario, bounds: {} }, configurations };
+  const setting = { model, scenario: { ...scenario, bounds: {} }, parameters: options.parameters, configurations };
   const tracking = isTracked(model) ? beginTracking(setting, options) : undefined;
   if (tracking === null) return "no yes";
   const subject = { ...setting, model: tracking?.model ?? model };

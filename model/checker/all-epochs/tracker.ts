@@ -16,6 +16,7 @@ import type { InputError } from "../util/errors.ts";
 export interface Setting {
   readonly model: Model;
   readonly scenario: Scenario;
+  readonly parameters: unknown;
   readonly configurations: readonly Configuration<Vocabulary>[];
 }
 
@@ -27,8 +28,8 @@ export interface Tracker {
    * @throws InputError with the code `tracker-obstacle` if it cannot
    */
   begin(setting: Setting, isGrowing: boolean): Tracking | null;
-  /** Looks for a use of an epoch that contradicts the declaration of a model; `null` if it finds none. */
-  examine(setting: Setting): Contradiction | null;
+  /** Looks for a use of an epoch that contradicts the declaration of a model. */
+  examine(setting: Setting): Examination;
 }
 
 /**
@@ -61,12 +62,14 @@ export interface Tracking {
   reconsider(error: InputError): InputError;
 }
 
-/** A use of an epoch that a declaration rules out. */
-export interface Contradiction {
-  /** A clause, such as "`term === 57` in election.ts:41 depends on the size of a term". */
-  readonly use: string;
+/** What a tracker says of a declaration. Each text is a clause. */
+export interface Examination {
+  /** A use that the declaration rules out, such as "`term === 57` in election.ts:41 depends on the size of a term". */
+  readonly contradiction?: string;
   /** Set if the declaration fails its test with the epochs that this use names. */
   readonly error?: InputError;
+  /** Set if the tracker has found no such use, but could not follow all of the code: why. */
+  readonly unfollowed?: string | undefined;
 }
 
 const trackerKey = Symbol("tracker");

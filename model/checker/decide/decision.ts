@@ -51,6 +51,8 @@ export interface Decision extends Exploration {
   readonly unmarked?: readonly string[];
   /** Set by the commands if the code of a model uses an epoch in a way that its declaration `epochs` rules out: that use. */
   readonly contradiction?: string;
+  /** Set by the commands if they could not look for such a use in all of the code: why. */
+  readonly unfollowed?: string;
   /** Set by `check --recovers` if it has shown only within these bounds that a store accepts the leader that stays. */
   readonly acceptedWithin?: Scenario["bounds"];
   /** Set by `checkAllStates`: the claims that it did not check, because they are not made under these faults. */

@@ -22,8 +22,8 @@ const refuting = /^(epochs|saturation)-(protocol|claim|history|forgetting|shift)
 export class Refusals {
   /** By claim: the run that would violate it if the missing declaration were made. */
   readonly longRuns: Map<string, Trace> = new Map();
-  /** A use of an epoch that the declaration of the model rules out. */
-  contradiction: string | undefined;
+  /** What a tracker has said against the declaration of the model. */
+  doubts: Pick<Decision, "contradiction" | "unfollowed"> = {};
   /** Why the tracker has given up: by claim, and under `null` for all. */
   readonly #obstacles = new Map<string | null, string>();
   readonly #missing = new Map<string, Declaration>();
@@ -94,13 +94,12 @@ export class Refusals {
     const unmarked = verdicts.filter(({ undeclared }) => undeclared === "relativeEpochs").map(({ claim }) => claim);
     const refuted = [...this.#refuted].map((problem) => `A declaration about epochs has failed its test: ${problem}.`);
     const unused = [...new Set([...(decision.unused ?? []), ...refuted])];
-    const { contradiction } = this;
     return {
       ...decision,
       verdicts,
       ...(unmarked.length > 0 && { unmarked }),
       ...(unused.length > 0 && { unused }),
-      ...(contradiction && { contradiction }),
+      ...this.doubts,
     };
   }
 }

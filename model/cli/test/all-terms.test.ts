@@ -53,7 +53,7 @@ describe("a correct election", () => {
 
   test("has a matrix whose result begins with the rows that hold for all terms", { tags: "long" }, async () => {
     const { out } = await run("matrix", ...save("correct", following), "--crisis", "calm", "--crisis", "leader-crash");
-    expect(out).toMatch(/\(exit status \d\): the claims of 2 of 2 rows hold for all terms\./);
+    expect(out).toMatch(/\(exit status \d\): the claims of 2 of 2 rows hold for all terms, but it can get stuck/);
   });
 
   test("has a page that says “all terms”", { tags: "long" }, async () => {
@@ -102,6 +102,15 @@ describe("a declaration of epochs", { tags: "long" }, () => {
     const { status, out } = await run("check", ...save("harmless", { ...inLateTerm("idle"), model }));
     expect(status).toBe(0);
     expect(out).toContain("Warning: `term === 5000` in harmless.mjs:2 depends on the size of a term. That contradicts");
+  });
+
+  test("is said to be only tested if the code cannot be followed", async () => {
+    const on = "Round: (state, { term }) => (Date.now(), [{ ...state, term }])";
+    const { status, out } = await run("check", ...save("dated", { ...following, on, model }));
+    expect(status).toBe(0);
+    expect(out).toMatch(
+      /The declaration “epochs” was only tested with some terms: `Date.now\(\)` in dated.mjs:\d+ uses Date/,
+    );
   });
 
   test("gives no `holds` if the code really answers differently in that term", async () => {

@@ -31,6 +31,7 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
     }),
     ...describeObstacles(verdicts, all.length > 1),
     ...new Set(all.flatMap(({ contradiction }) => (contradiction ? describeContradiction(contradiction) : []))),
+    ...new Set(all.flatMap(({ unfollowed }) => (unfollowed ? describeUnfollowed(unfollowed) : []))),
     ...(all.some(({ foreign }) => foreign)
       ? [
           "The verdicts need a dump that leaves nothing out. That is tested, not proved: other runs to the same dumps gave the same answers.",
@@ -42,6 +43,10 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
 
 function describeContradiction(use: string): string {
   return `Warning: ${printable(use)}. That contradicts the declaration “epochs”, on which a verdict for all epochs rests.`;
+}
+
+function describeUnfollowed(obstacle: string): string {
+  return `The declaration “epochs” was only tested with some terms: ${printable(obstacle)}.`;
 }
 
 /** Why claims were not decided for all terms, and up to which term they were. */

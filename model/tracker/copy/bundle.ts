@@ -48,6 +48,8 @@ export async function bundleModule({ file, directory, tsconfig, offered }: Modul
     format: "iife",
     globalName: exportsName,
     platform: "node",
+    // Otherwise a call that is marked as pure would run only in the user's own module.
+    treeShaking: false,
     // Newer syntax is translated, so the rewriting meets only what it knows.
     target: "es2022",
     supported: {

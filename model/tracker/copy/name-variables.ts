@@ -23,12 +23,18 @@ export function nameVariables(
 ): void {
   if (!("params" in node && "body" in node) || node.body.type !== "BlockStatement") return;
   const { params, body } = node;
-  const declared = body.body.flatMap((one) => (one.type === "VariableDeclaration" ? one.declarations : []));
-  const patterns = [...params, ...declared.map(({ id }) => id)].filter((pattern) => !isOfLibrary(pattern));
+  const patterns = [...params, ...body.body.flatMap(listDeclared)].filter((pattern) => !isOfLibrary(pattern));
   // Only an inner function can keep the variables of a function beyond its end.
   if (patterns.length === 0 || !hasFunction(body)) return;
   const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
   script.appendLeft(body.start! + 1, ` if (${variables}.isLoading) ${variables}.add({ ${readers} });`);
+}
+
+/** A function or a class is a variable, too, and can have fields. */
+function listDeclared(statement: t.Statement): readonly t.Node[] {
+  if (statement.type === "VariableDeclaration") return statement.declarations.map(({ id }) => id);
+  const isNamed = statement.type === "FunctionDeclaration" || statement.type === "ClassDeclaration";
+  return isNamed && statement.id ? [statement.id] : [];
 }
 
 function hasFunction(body: t.Node): boolean {

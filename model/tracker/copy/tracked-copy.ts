@@ -82,6 +82,15 @@ export class TrackedCopy {
   /** Whether the file has a predicate, or the function `next` of a history variable. */
   readonly has = (original: object): boolean => this.#checking.functions.findTwin(original) !== undefined;
 
+  /** Makes the calls that come before the first step, in both realms. Returns their obstacle as a clause, or `null`. */
+  setUp(call: Call): string | null {
+    // What an earlier search has left behind says nothing about this one.
+    if (this.findChangedVariable() !== undefined) this.#checking = this.#loadAgain();
+    this.trace(call);
+    const uses = this.check(call, new Set());
+    return uses.obstacle === null ? null : this.describe(call, new Set(), uses);
+  }
+
   /** What a call does with the epochs in these places. */
   check(call: Call, epochs: ReadonlySet<Place>, uses: Uses = new Uses(tolerance)): Uses {
     const sealing: Sealing = {
@@ -98,11 +107,9 @@ export class TrackedCopy {
     return uses;
   }
 
-  /** The name of a variable in which the checked calls have left something, if any. Later calls then get a fresh module. */
+  /** The name of a variable in which the checked calls have left something, if any. */
   findChangedVariable(): string | undefined {
-    const name = this.#checking.realm.variables.findChanged();
-    if (name !== undefined) this.#checking = this.#loadAgain();
-    return name;
+    return this.#checking.realm.variables.findChanged();
   }
 
   /** The pairs of places between which a call compares or copies numbers. */

@@ -2,6 +2,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { encodeProtocol } from "../../../spec/plain-state.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
 import type { Functions } from "../calls.ts";
 
 type Twin = (...given: unknown[]) => unknown;
@@ -12,8 +13,12 @@ type Twin = (...given: unknown[]) => unknown;
  * @throws Error if the two do not have the same parts
  */
 export function findTwins(exports: unknown, model: Model): Functions {
-  const { protocol, claims = [], plainState } = readModel(exports as Exports);
-  if (protocol?.name !== model.protocol.name) throw new Error("it then exports another protocol");
+  const { default: main, ...named } = exports as Exports;
+  const isWhole = main !== undefined && "protocol" in main;
+  const parts = isWhole ? main : named;
+  const { plainState, claims = named.claims ?? [] } = parts;
+  const protocol = (isWhole || typeof main?.step !== "function" ? (parts.protocol ?? exports) : main) as Protocol;
+  if (protocol.name !== model.protocol.name) throw new Error("it then exports another protocol");
   const twins = new Map<object, Twin>();
   const pair = (original: object | undefined, owner: object | undefined, key: string): void => {
     const known = Reflect.get(original ?? {}, key) as object | undefined;
@@ -30,17 +35,10 @@ export function findTwins(exports: unknown, model: Model): Functions {
   for (const [i, claim] of model.claims.entries()) pairClaims(claim, claims[i]);
   return {
     protocol: plainState === undefined ? protocol : encodeProtocol(protocol, plainState),
+    model: parts,
     decode: (data) => (plainState === undefined ? data : plainState.decode(data)),
     findTwin: (original) => twins.get(original),
   };
 }
 
-type Exports = Partial<Model> & { readonly default?: Exports & Partial<Model["protocol"]> };
-
-function readModel(exports: Exports): Partial<Model> {
-  const { default: main } = exports;
-  if (main !== undefined && "protocol" in main)
-    return { protocol: main.protocol, claims: main.claims ?? exports.claims, plainState: main.plainState } as Model;
-  const protocol = typeof main?.step === "function" ? main : (exports.protocol ?? exports);
-  return { protocol, claims: exports.claims, plainState: exports.plainState } as Model;
-}
+type Exports = Partial<Model> & { readonly default?: Partial<Model & Protocol> };

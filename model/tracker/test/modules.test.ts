@@ -78,10 +78,25 @@ describe("a variable of the module", () => {
   test.each([
     ["a counter", "const stats = { elections: 0 }; const note = () => stats.elections++;"],
     ["a cache", "const stats = new Set(); const note = () => stats.add('seen');"],
+    ["a field of a function", "function stats() {} stats.count = 0; const note = () => stats.count++;"],
     ["a variable of a factory", "const note = (() => { let stats = 0; return () => stats++; })();"],
   ])("may not be changed by a call: %s", async (_what, top) => {
     const model = await trackToy({ top, on: "Round: (state) => (note(), [state])" });
     expect(expectObstacle(model)).toBe("the variable `stats` is no part of a state, but calls change it");
+  });
+});
+
+describe("a setting reaches the copy, too", () => {
+  const top = "let last; const configure = () => { last = 57; return []; };";
+  const on = "Round: (state, { term }) => leadIf(term === last, state)";
+  const obstacle = /^`term === last` in election.ts:\d+ depends on the size of a term$/;
+
+  test.each([
+    ["init", { protocol: "init: (...given) => (configure(), protocol.init(...given))" }],
+    ["requests", { model: "requests: configure" }],
+    ["a call that is marked as pure", { top: `${top} /* @__PURE__ */ configure();` }],
+  ])("if it is stored by %s", async (_what, parts) => {
+    expect(expectObstacle(await trackToy({ top, on, ...parts }))).toMatch(obstacle);
   });
 });
 

@@ -115,9 +115,15 @@ export const declaredEpochs: Stage = {
   },
   run(inquiry) {
     const { model, scenario, options, refusals } = inquiry;
-    const configurations = configurationsOf(model, scenario.nodes, options.parameters ?? model.parameters ?? null);
-    const { use, error } = findTracker(model)!.examine({ model, scenario, configurations }) ?? {};
-    refusals.contradiction = use;
+    const { parameters = model.parameters ?? null } = options;
+    const configurations = configurationsOf(model, scenario.nodes, parameters);
+    const { error, contradiction, unfollowed } = findTracker(model)!.examine({
+      model,
+      scenario,
+      parameters,
+      configurations,
+    });
+    refusals.doubts = { ...(contradiction && { contradiction }), ...(unfollowed && { unfollowed }) };
     if (error === undefined) return [];
     refusals.note(error, []);
     inquiry.model = refuteEpochs(model, error);

@@ -44,7 +44,7 @@ export function describeTable(outcome: Outcome, paint: Paint): readonly string[]
   const alarms = describeAlarms(table);
   const label = labelResult(word === "Passed" && alarms !== "" ? passedWithWarnings : word, outcome.status, paint);
   return [
-    `${label} ${withAlarms(withAllTerms(cause, table), alarms, table)}`,
+    `${label} ${joinResult(cause, alarms, table)}`,
     ...describeUncounted(table),
     ...describeOpen(table),
     ...describeMissingFaults(table),
@@ -72,26 +72,26 @@ function describeAlarms({ cells, entries }: Table): string {
 
 const twoLeaders = "two leaders can damage your data";
 
-/** The alarms are part of the first sentence. Only the cause of a failure stands before them. */
-function withAlarms(cause: string, alarms: string, { status }: Table): string {
-  if (alarms === "") return cause;
-  return status === 1 || status === 2 ? cause.replace(/\.$/, `; ${alarms}.`) : `${alarms}. ${capitalise(cause)}`;
+/** The alarms are part of the first sentence. Only the cause of a failure, or what holds for all terms, stands before them. */
+function joinResult(cause: string, alarms: string, table: Table): string {
+  if (table.status === 1 || table.status === 2) return alarms === "" ? cause : cause.replace(/\.$/, `; ${alarms}.`);
+  const first = [describeAllTerms(table), alarms].filter((part) => part !== "").join(", but ");
+  return first === "" ? cause : `${first}. ${capitalise(cause)}`;
 }
 
 function capitalise(text: string): string {
   return `${text[0]!.toUpperCase()}${text.slice(1)}`;
 }
 
-/** Unless the table has failed, it first says in how many rows the protocol's claims hold for all terms. */
-function withAllTerms(cause: string, { all, entries, status, isCutShort }: Table): string {
+/** In how many rows the protocol's claims hold for all terms; empty if they do in none. */
+function describeAllTerms({ all, entries, isCutShort }: Table): string {
   const holding = all.filter(({ own }) => {
     const verdicts = own?.verdicts.filter(({ kind }) => kind !== "sometimes") ?? [];
     const isTested = verdicts.some(({ trackedFields, notTested }) => trackedFields && !notTested);
     return isTested && verdicts.every(({ verdict }) => verdict === "holds");
   });
-  if (holding.length === 0 || isCutShort || status === 1 || status === 2) return cause;
-  const rows = `${holding.length} of ${counted(entries.length, "row")}`;
-  return `the claims of ${rows} hold for all terms. ${capitalise(cause)}`;
+  if (holding.length === 0 || isCutShort) return "";
+  return `the claims of ${holding.length} of ${counted(entries.length, "row")} hold for all terms`;
 }
 
 function explainStatus(table: Table): readonly [word: string, cause: string] {
