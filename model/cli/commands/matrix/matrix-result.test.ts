@@ -24,6 +24,8 @@ async function report(source: string, options: string): Promise<readonly string[
 }
 
 const alone = "atMostOneLeads(everythingBut())";
+/** After this line, a protocol gets no verdicts for all terms. */
+const untracked = "\nprocess.env.MODE?.trim();";
 const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
@@ -41,7 +43,7 @@ test.each([
   [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
     /^Undecided .* unfinished\. .* Still open: a promise and the number of leaders under partition\.$/,
-    write(alone),
+    write(alone) + untracked,
     "--crisis calm --crisis partition --safe --max-states 2",
   ],
   [
@@ -74,7 +76,7 @@ test.each([
 });
 
 test.each([
-  [write(alone), "--crisis partition --safe --max-states 2", /more effort: .* --safe --max-states 100000$/],
+  [write(alone) + untracked, "--crisis partition --safe --max-states 2", /more effort: .* --safe --max-states 100000$/],
   [write(alone), "--crisis calm", /record this table .* --update$/],
   [write('sometimes("good", () => false)'), "--crisis calm", /never come .* --profile$/],
 ])("the next step fits the result (%#)", async (source, options, expected) => {
@@ -160,7 +162,7 @@ const protocol = {
     timer === "victory" ? [{ term, leads: true }] : [{ term: term + 1 }, setTimer("election"), setTimer("victory")],
 };
 export default { protocol, claims: [oneLeaderPerEpoch()] };`;
-  const text = (await report(endless, "--crisis calm --notes --max-states 2000")).join(" ");
+  const text = (await report(endless + untracked, "--crisis calm --notes --max-states 2000")).join(" ");
   expect(text).toContain("No process was seen to lead without faults");
   expect(text).not.toContain("a leader can be replaced");
 });
