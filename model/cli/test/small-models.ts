@@ -147,3 +147,6 @@ export const smallModels: Readonly<Record<string, SmallModel>> = {
     outcome: "open",
   },
 };
+
+/** Add this to the text of a model, so that it gets no verdicts for all terms. The tracker does not follow `process`. */
+export const untracked = "\nprocess.env.MODE?.trim();";

@@ -53,9 +53,10 @@ function disguise(claim: Claim): Claim {
  */
 function testMarks(model: Model, scenario: Scenario, given: readonly Claim[]): number {
   const claims = given.map(disguise);
-  const configurations = configurationsOf(model, scenario.nodes, model.parameters ?? null);
+  const { parameters = null } = model;
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
   const timing = scenario.timing === "timely" ? lazy : asynchronous;
-  const reduced = new ReducedSpace({ model, scenario, configurations, isSymmetric: false }, claims, timing);
+  const reduced = new ReducedSpace({ model, scenario, parameters, configurations, isSymmetric: false }, claims, timing);
   const { space } = reduced;
   expect(space.evaluator.predicates.untested).toBe(0);
   const answers = new Answers(reduced, claims);

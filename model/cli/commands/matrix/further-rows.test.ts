@@ -8,7 +8,7 @@ import type { Bug } from "../../../bench/checker/forgotten-promise.ts";
 import { furtherCrises } from "../../../catalogue/crises.ts";
 import { plainName } from "../../../output/text/words.ts";
 import { type Ended, interregnum } from "../../test/fixtures/program.ts";
-import { write } from "../../test/small-models.ts";
+import { untracked, write } from "../../test/small-models.ts";
 import type { CellRecord } from "./cells.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-further-"));
@@ -84,8 +84,8 @@ describe("A small protocol", { tags: "gate" }, () => {
 
   test("keeps its status if a further row is undecided, unless no other row was asked for", async () => {
     const options = "--safe --max-states 5 --crisis failing-link";
-    expect((await matrix(right, options)).status).toBe(3);
-    expect((await matrix(right, `${options} --crisis calm`)).status).toBe(0);
+    expect((await matrix(right + untracked, options)).status).toBe(3);
+    expect((await matrix(right + untracked, `${options} --crisis calm`)).status).toBe(0);
   });
 
   test("keeps its status if it fails with four processes, and is told so", async () => {

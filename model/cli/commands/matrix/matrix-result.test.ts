@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { recorded } from "../../test/fixtures/recorder.ts";
-import { write } from "../../test/small-models.ts";
+import { untracked, write } from "../../test/small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-result-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -24,8 +24,6 @@ async function report(source: string, options: string): Promise<readonly string[
 }
 
 const alone = "atMostOneLeads(everythingBut())";
-/** After this line, a protocol gets no verdicts for all terms. */
-const untracked = "\nprocess.env.MODE?.trim();";
 const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
