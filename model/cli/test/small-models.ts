@@ -28,6 +28,9 @@ export default {
 };`;
 }
 
+/** Add this to the text of a model, so that it gets no verdicts for all terms. The tracker does not follow `process`. */
+export const untracked = "\nprocess.env.MODE?.trim();";
+
 const alone = "atMostOneLeads(everythingBut())";
 
 /** The leader begins a new term at every tick, and the others learn it. */
@@ -136,7 +139,11 @@ export const smallModels: Readonly<Record<string, SmallModel>> = {
     crisis: "calm",
     outcome: "failed",
   },
-  "terms without end, and no declaration": { source: write(alone, terms), crisis: "calm", outcome: "open" },
+  "terms without end that are neither declared nor followed": {
+    source: write(alone, terms) + untracked,
+    crisis: "calm",
+    outcome: "open",
+  },
   "terms without end, and a claim without a mark": {
     source: write(
       `always("process 1 is ahead", ({ processes }) => processes.every(({ state }) => !(state?.term > processes[0].state?.term)))`,
@@ -147,6 +154,3 @@ export const smallModels: Readonly<Record<string, SmallModel>> = {
     outcome: "open",
   },
 };
-
-/** Add this to the text of a model, so that it gets no verdicts for all terms. The tracker does not follow `process`. */
-export const untracked = "\nprocess.env.MODE?.trim();";

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { recorded } from "../../test/fixtures/recorder.ts";
-import { write } from "../../test/small-models.ts";
+import { untracked, write } from "../../test/small-models.ts";
 import type { CellRecord } from "./cells.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-rows-"));
@@ -297,7 +297,7 @@ test("The table, a comparison and JUnit all warn of a bound that has no room for
     if (self !== 1) return [{ ...state, leads: state.leads || type === "receive" }];
     return type === "start" ? [state, setTimer("beat")] : [{ ...state, leads: false }, send(2, {}), setTimer("beat")];
   },`;
-  const file = save(write("atMostOneLeads(everythingBut())", beats));
+  const file = save(write("atMostOneLeads(everythingBut())", beats) + untracked);
   const line = `matrix ${file} --safe --crisis late-messages --late-ticks 4 --bound inflight=3 --expect room.json`;
   const table = await run(`${line} --update`);
   const comparison = await run(`${line} --junit room.xml`);
@@ -308,7 +308,9 @@ test("The table, a comparison and JUnit all warn of a bound that has no room for
 test("An open claim changes the status only within its premises", async () => {
   const counting = `step: (_, state) => [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
   const statusUnder = async (premises: string): Promise<number> => {
-    const file = save(write(`atMostOneLeads(${premises})`, counting).replace("{ always,", "{ calm, always,"));
+    const file = save(
+      write(`atMostOneLeads(${premises})`, counting).replace("{ always,", "{ calm, always,") + untracked,
+    );
     const [status, row] = await tabulate(`${file} --crisis partition --safe --max-states 2`);
     expect(row).toMatch(/undecided\)?$/);
     return status;
@@ -324,7 +326,7 @@ test.each([" --bound term=2", ""])(
     if (self === 1) return [state, send(2, {}), setTimer("beat")];
     return [{ ...state, term: state.term + Number(type === "timeout") }, setTimer("election")];
   },`;
-    const file = save(write("oneLeaderPerEpoch()", step, "bounds: { term: (state) => state.term },"));
+    const file = save(write("oneLeaderPerEpoch()", step, "bounds: { term: (state) => state.term },") + untracked);
     const { status, out } = await run(`matrix ${file} --nodes 2 --safe --crisis leader-crash${bound}`);
     expect([status, out]).toEqual([3, expect.not.stringContaining("--max-states")]);
     const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
