@@ -29,6 +29,8 @@ export const harmless: Readonly<Record<string, readonly string[]>> = {
   "Boolean.prototype": words("toString valueOf"),
   Function: [],
   "Function.prototype": words("apply bind call toString"),
+  // It exists since Node 22.
+  Iterator: words("from"),
   JSON: words("parse"),
   Map: [],
   "Map.prototype": words("clear entries forEach keys values"),

@@ -34,7 +34,8 @@ const hidden: Readonly<Record<string, string>> = {
 
 /** Each function that the copy can reach by properties with names, under its shortest path. */
 function listFunctions(): ReadonlyMap<string, () => unknown> {
-  const globals = allowedGlobals.filter((name) => name !== "globalThis" && name !== "console");
+  const present = allowedGlobals.filter((name) => name in realm.globals);
+  const globals = present.filter((name) => name !== "globalThis" && name !== "console");
   const paths = new Map<unknown, string>(globals.map((name) => [evaluate(name), name]));
   for (const [path, code] of Object.entries(hidden)) paths.set(evaluate(code), path);
   const functions = new Map<string, () => unknown>();

@@ -63,7 +63,8 @@ export class Realm {
 
   constructor() {
     this.maker = runInContext(makerSource, this.context) as Maker;
-    for (const [path, names] of Object.entries(harmless)) this.#replaceFunctions(path, names);
+    const present = Object.entries(harmless).filter(([path]) => path.split(".")[0]! in this.globals);
+    for (const [path, names] of present) this.#replaceFunctions(path, names);
     const iterators = runInContext("Object.getPrototypeOf(Object.getPrototypeOf([].keys()))", this.context) as object;
     this.#replaceFunctions("Iterator.prototype", harmlessOfIterators, iterators);
     this.#guardClasses();
