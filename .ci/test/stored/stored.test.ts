@@ -231,7 +231,8 @@ test.each([
     );
     expect({ ...merged, stdout: results(merged.stdout) }).toMatchObject({
       status,
-      stdout: results(printed),
+      // It suggested the shortest run. Today's commands name the mildest fault.
+      stdout: results(printed.replaceAll("check bully --crisis slow-network", "check bully --crisis partition")),
       stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
     });
   },

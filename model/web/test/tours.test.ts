@@ -16,6 +16,7 @@ import type { Snapshot } from "../../checker/index.ts";
 import { isBack } from "../../checker/trace/trace.ts";
 import { type MapCell, mapOf } from "../../matrix/map.ts";
 import { type Exhibit, playedExhibits } from "../../museum/index.ts";
+import { nameAmong } from "../../output/text/claims.ts";
 import { codesOf, placesOf } from "../play/address.ts";
 import { algorithms, gameOf } from "../play/game.ts";
 import { choicesAt, snapshotAt } from "../play/moves.ts";
@@ -177,7 +178,7 @@ function expectExhibit(exhibit: Exhibit, given: Recorded): void {
   expect([problem, run.places.length - 1]).toEqual([null, exhibit.steps]);
   expect(tour!.ending).toMatchObject({
     mood: "two",
-    title: expect.stringContaining(exhibit.claim),
+    title: expect.stringContaining(nameAmong(exhibit.claim, run.game.simulation.claims)),
     why: exhibit.story[0],
   });
   expect(tour!.marked).toBeGreaterThanOrEqual(0);
