@@ -1,13 +1,23 @@
 /** Whether an algorithm elects without a majority. The answer *fenced* under a partition does not tell. */
 import { always } from "../../spec/claim.ts";
+import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { partition } from "../../spec/crisis.ts";
 import { leads } from "../../spec/world.ts";
-import { changed } from "../catalogue/entry.ts";
-import type { Row } from "../catalogue/index.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { type Row, rows } from "../catalogue/index.ts";
 import { recoveryLooks } from "../catalogue/recovery-looks.ts";
-import { exploringInOneGraph } from "../checker/decide/index.ts";
+import { exploringInOneGraph, usualStatesOfACell } from "../checker/decide/index.ts";
 import { finish } from "../checker/explore/explore.ts";
-import { bothWays, calmScenario, explore, type VerdictName } from "../checker/index.ts";
+import {
+  bothWays,
+  calmScenario,
+  type ExploreOptions,
+  explore,
+  type Scenario,
+  type Verdict,
+  type VerdictName,
+} from "../checker/index.ts";
+import { findViolated } from "./cell.ts";
 
 /** With the sign ≤, a minority might elect beyond the bounds. */
 export type MinorityAnswer = "yes" | "no" | "no ≤" | "undecided";
@@ -19,6 +29,12 @@ const answers: Readonly<Record<VerdictName, MinorityAnswer>> = {
   undecided: "undecided",
 };
 
+const claims = [always("process 2 does not lead", ({ processes }) => !leads(processes[1]!))];
+
+const scenario: Scenario = { ...calmScenario, links: bothWays([[1, 3]]) };
+
+const bothSides = "Both sides of a partition can elect a leader, since no majority is needed.";
+
 /**
  * Whether process 2 can come to lead, although it never reaches the two others. It is neither the first nor the highest
  * process, which some algorithms favour.
@@ -27,14 +43,31 @@ const answers: Readonly<Record<VerdictName, MinorityAnswer>> = {
  * A search within the row's bounds looks for such a run. If it finds none, the graph in all epochs lifts the bounds,
  * where the row has such a graph for a partition.
  */
-export function electsInMinority({ id, model, parameters, bounds }: Row): MinorityAnswer {
-  const claims = [always("process 2 does not lead", ({ processes }) => !leads(processes[1]!))];
-  const scenario = { ...calmScenario, links: bothWays([[1, 3]]) };
-  const bounded = explore(changed(model, { claims }), { ...scenario, bounds }, { parameters, traces: false });
-  const { verdict } = bounded.verdicts[0]!;
+export function electsInMinority(row: Row): MinorityAnswer {
+  const { id, model, parameters } = row;
+  const verdict = searchWithinBounds(row);
   const look = recoveryLooks[id]?.[partition.name];
   if (verdict !== "holds within bounds" || look?.isOneGraph !== true) return answers[verdict];
 
   const whole = finish(exploringInOneGraph(changed(look.model ?? model, { claims }), scenario, { parameters }));
   return whole.verdicts[0]!.verdict === "holds" ? "no" : "no ≤";
+}
+
+/** A sentence if a built-in algorithm has two leaders in a partition, and a search shows that a minority can elect one. */
+export function describeMinority(entry: Entry, verdicts: readonly Verdict[]): string | undefined {
+  const row = rows.find(({ id, model }) => id === entry.row && model.protocol === entry.model.protocol);
+  const isPartition = entry.crisis === partition.name && entry.scenario.nodes === scenario.nodes;
+  if (row === undefined || !isPartition || findViolated(verdicts, atMostOneLeads().name) === undefined)
+    return undefined;
+  // With the parameters of a user, the bounds of the row may leave the search without an end.
+  const verdict = searchWithinBounds({ ...row, parameters: entry.parameters }, { maxStates: usualStatesOfACell });
+  return verdict === "violated" ? bothSides : undefined;
+}
+
+function searchWithinBounds(
+  { model, parameters, bounds }: Row,
+  limits: Pick<ExploreOptions, "maxStates"> = {},
+): VerdictName {
+  const options = { ...limits, parameters, traces: false };
+  return explore(changed(model, { claims }), { ...scenario, bounds }, options).verdicts[0]!.verdict;
 }

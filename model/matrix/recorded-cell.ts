@@ -5,10 +5,14 @@
  * A cell of the catalogue has bounds, ticks and reductions that were fitted to it by hand. The planner does not know
  * them, and may end with less. So the cell is searched again here, as it was for the page. No recorded result is read.
  *
- * The planner still runs in the scenario of the command, with its whole effort. The cell only adds to its decision:
+ * The planner always runs, in the scenario of the command. The cell only adds to its decision:
  *
  * - A counterexample counts for every claim that it violates, with the bounds and the ticks that it needs.
  * - A verdict replaces a weaker one. A cell may have more ticks of its fault, and then has all runs with fewer.
+ *
+ * A cell has bounds of its own if the states are too many without them. So if such a cell has answered the question, the
+ * planner gets only the effort of a row of `matrix`. That is enough for the graph in all epochs, for walks beyond the
+ * bounds and for requests. With its whole effort, it would search for minutes, and end with the same answers.
  *
  * For example, Raft with PreVote has the default bound `term=1`, within which no leader is replaced after a restart.
  * The planner raises it, and does not finish. The cell has `term=3` and `inflight=4`, and decides every claim.
@@ -20,7 +24,19 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { optionsOf } from "../catalogue/explore-entry.ts";
 import { leadersClaims, nameImplying } from "../catalogue/leaders.ts";
-import { countRuns, isFinished, isPartOf, isRefutable, markAgain } from "../checker/decide/index.ts";
+import { lookedAtForRecovery, recovering } from "../catalogue/recoveries.ts";
+import {
+  addRefutations,
+  chooseEffort,
+  countRuns,
+  type DecideOptions,
+  isFinished,
+  isPartOf,
+  isRefutable,
+  listRefutations,
+  markAgain,
+  usualStatesOfACell,
+} from "../checker/decide/index.ts";
 import {
   type Decision,
   type Exploration,
@@ -42,6 +58,8 @@ export interface CellQuestion {
   readonly scenario: Scenario;
   /** The names of claims, which the cell must have. */
   readonly claims: readonly string[];
+  /** Whether they are those of `--recovers`. */
+  readonly isRecovery: boolean;
   readonly options: Pick<ExploreOptions, "parameters" | "examples" | "signal" | "memory">;
 }
 
@@ -53,34 +71,50 @@ interface CellAnswers {
   readonly beyond: readonly Exploration[];
 }
 
+/** A lower effort than the planner's own. */
+export type Effort = Pick<DecideOptions, "maxStates" | "choice">;
+
 /**
  * Runs the planner and the searches of the cell. Yields progress.
  *
  * @remarks
- * A cell with bounds or ticks of its own comes first, since the planner may need minutes there. Any other cell is
- * searched only if the planner has left something to it.
+ * A cell with bounds or ticks of its own comes first. Any other cell is searched only if the planner has left something
+ * to it.
  *
  * @param plan - begins the planner. It gets the verdicts that are known by then
  */
 export function* decideWithCell(
   question: CellQuestion,
-  plan: (known: readonly Verdict[]) => Generator<Progress, Decision>,
+  plan: (known: readonly Verdict[], effort: Effort) => Generator<Progress, Decision>,
 ): Generator<Progress, Decision> {
-  const early = hasOwnScenario(question) ? yield* searchCell(question) : undefined;
-  const decision = yield* plan(early?.search.verdicts.filter(({ claim }) => question.claims.includes(claim)) ?? []);
-  const answers = early ?? (mayImprove(question.cell, decision) ? yield* searchCell(question) : undefined);
+  const { cell, claims, isRecovery } = question;
+  const { scenario } = isRecovery ? lookedAtForRecovery(cell) : cell;
+  const search = isRecovery ? searchRecovery : searchCell;
+  const early = isOwnScenario(scenario, question.scenario) ? yield* search(question) : undefined;
+  const known = early?.search.verdicts.filter(({ claim }) => claims.includes(claim)) ?? [];
+  const maxStates = usualStatesOfACell;
+  const effort = isAnswered(question, known) ? { maxStates, choice: chooseEffort({ maxStates }) } : {};
+  const decision = yield* plan(known, effort);
+  const answers = early ?? (mayImprove(scenario, decision) ? yield* search(question) : undefined);
   return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);
 }
 
-function hasOwnScenario({ cell, scenario }: CellQuestion): boolean {
-  const hasMoreTicks = !isPartOf(cell.scenario, { ...scenario, bounds: {} });
-  const isSame = isPartOf(cell.scenario, scenario) && isPartOf(scenario, cell.scenario);
-  return hasMoreTicks || (Object.keys(cell.scenario.bounds).length > 0 && !isSame);
+function isOwnScenario(ofCell: Scenario, asked: Scenario): boolean {
+  const hasMoreTicks = !isPartOf(ofCell, { ...asked, bounds: {} });
+  const isSame = isPartOf(ofCell, asked) && isPartOf(asked, ofCell);
+  return hasMoreTicks || (Object.keys(ofCell.bounds).length > 0 && !isSame);
 }
 
-function mayImprove(cell: Entry, decision: Decision): boolean {
+/** The claims of recovery are one question, which any counterexample answers. */
+function isAnswered({ model, claims, isRecovery }: CellQuestion, known: readonly Verdict[]): boolean {
+  if (isRecovery && known.some(({ verdict }) => verdict === "violated")) return true;
+  const refutable = model.claims.filter(({ name, kind }) => kind !== "sometimes" && claims.includes(name));
+  return refutable.length > 0 && refutable.every(({ name }) => known.some(({ claim }) => claim === name));
+}
+
+function mayImprove(ofCell: Scenario, decision: Decision): boolean {
   if (decision.stopped === "interrupted") return false;
-  const isCovered = isPartOf(cell.scenario, decision.scenario);
+  const isCovered = isPartOf(ofCell, decision.scenario);
   return decision.verdicts.some((one) => isUnanswered(one) || (one.verdict === "holds within bounds" && !isCovered));
 }
 
@@ -109,8 +143,25 @@ function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<
   return { search: { ...found, verdicts }, beyond };
 }
 
-/** Takes the counterexamples again without reductions: first with the ticks of the command, then with those of the cell. */
-function addRuns({ cell, model }: CellQuestion, decision: Decision, { search, beyond }: CellAnswers): Decision {
+/** What holds with a shorter fault than that of the command does not count. */
+function* searchRecovery({ cell, scenario, options }: CellQuestion): Generator<Progress, CellAnswers> {
+  const { parameters, examples: _, ...limits } = options;
+  const { exploration } = yield* recovering({ ...cell, parameters }, limits);
+  const hasAllRuns = isPartOf({ ...scenario, bounds: {} }, exploration.scenario);
+  const verdicts = exploration.verdicts.filter(
+    ({ verdict }) => verdict === "violated" || (verdict === "holds" && hasAllRuns),
+  );
+  return { search: { ...exploration, verdicts }, beyond: [] };
+}
+
+/**
+ * Takes the counterexamples again without reductions: first with the ticks of the command, then with those of the cell.
+ * An infinite run stays as it is, since its loop may close only with relative epochs.
+ */
+function addRuns(question: CellQuestion, decision: Decision, { search, beyond }: CellAnswers): Decision {
+  const { cell, model, isRecovery } = question;
+  const open = decision.verdicts.filter(isRefutable).map(({ claim }) => claim);
+  if (isRecovery) return addRefutations(decision, listRefutations(search, open));
   const { bounds } = decision.scenario;
   const plain = { ...search, relativeEpochs: false, symmetry: false };
   return [decision.scenario, { ...cell.scenario, bounds }].reduce(

@@ -1,6 +1,9 @@
 /** What the page of a built-in algorithm knows, and `check` uses: the scenario of a cell, and the proofs. */
+import { calm } from "../../../spec/crisis.ts";
 import type { Entry } from "../../catalogue/entry.ts";
+import { modelOf } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
+import { isAboutRuns } from "../../checker/decide/index.ts";
 import { type Decision, judge, type Scenario, withWitnesses } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
 import type { Call } from "../report/ending.ts";
@@ -12,7 +15,7 @@ export function isUnchanged({ isBuiltIn, name, model }: Subject): boolean {
 
 /** The options that leave the choice of the scenario and of the searches to `check`. Any other keeps its meaning. */
 const neutralOptions: readonly string[] = [
-  ...["crisis", "claim", "claimed", "nodes", "requests", "memory", "max-call"],
+  ...["crisis", "claim", "claimed", "recovers", "nodes", "requests", "memory", "max-call"],
   ...["notes", "progress", "trace", "trace-out", "json", "junit", "github", "smoke"],
 ];
 
@@ -34,7 +37,8 @@ export async function findCell(
   const { catalogue } = await import("../../catalogue/index.ts");
   const cell = catalogue.find((entry) => entry.row === subject.name && entry.crisis === crisis);
   if (cell === undefined || cell.scenario.nodes !== nodes || cell.scenario.requests !== requests) return undefined;
-  const known = withWitnesses(cell.model.claims).map(({ name }) => name);
+  const isRecovery = options.some(([name]) => name === "recovers");
+  const known = withWitnesses(isRecovery ? modelOf(cell).claims : cell.model.claims).map(({ name }) => name);
   return claims.every((name) => known.includes(name)) ? cell : undefined;
 }
 
@@ -50,4 +54,17 @@ export async function listProved(subject: Subject, decision: Decision): Promise<
   const proved = verdicts.filter(({ claim }) => isProvedIn(claim, setting));
   if (proved.some(({ verdict }) => verdict === "violated")) return [];
   return proved.filter(({ notTested }) => notTested === undefined).map(({ claim }) => claim);
+}
+
+/**
+ * What the page of a cell says beside its claims, since a plain `check` shows neither: that a minority elects a leader,
+ * and that recovery is a question of its own.
+ */
+export async function describeRestOfPage(cell: Entry, { verdicts, stopped }: Decision): Promise<readonly string[]> {
+  if (stopped === "interrupted") return [];
+  const { describeMinority } = await import("../../matrix/minority.ts");
+  const minority = describeMinority(cell, verdicts);
+  const isAsked = cell.crisis === calm.name || verdicts.some(isAboutRuns);
+  const recovery = "Recovery was not checked. To look for a livelock or a deadlock, add --recovers.";
+  return [...(minority === undefined ? [] : [minority]), ...(isAsked ? [] : [recovery])];
 }

@@ -41,7 +41,7 @@ import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { withTally } from "../../checker/semantics/tally.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
-import { decideWithCell } from "../../matrix/recorded-cell.ts";
+import { decideWithCell, type Effort } from "../../matrix/recorded-cell.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -99,7 +99,7 @@ import {
   writeTrace,
 } from "../report/trace-output.ts";
 import { VectorFile } from "../report/vectors.ts";
-import { findCell, listProved } from "./check-built-in.ts";
+import { describeRestOfPage, findCell, listProved } from "./check-built-in.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
@@ -336,11 +336,15 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     subject.isBuiltIn && Object.keys(given.set).length === 0 ? sharingChecks(model) : model,
     tally,
   );
-  const search: Search = function* (where, { strategy: name, ...all }) {
+  const search = function* (
+    ...[where, { strategy: name, ...all }, effort = {}]: [...Parameters<Search>, Effort?]
+  ): ReturnType<Search> {
     // A checkpoint of an earlier release keeps the ticks that it has.
     const options = {
       ...all,
       ...tries,
+      ...effort,
+      choice: { ...tries.choice, ...effort.choice },
       graphs,
       ...(where === scenario && { fault }),
       ...(isChosen && { strategy: name! }),
@@ -392,9 +396,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const searchAll = (all: ExploreOptions & Required<Pick<ExploreOptions, "signal">>): Generator<Progress, Decision> => {
     if (cell === undefined) return resumeOrRestart(search, scenario, all, fallbacks);
     const options = { ...limits, parameters, examples: shared.examples, signal: all.signal };
-    return decideWithCell({ cell, model: searched, scenario, claims, options }, (known) => {
+    const question = { cell, model: searched, scenario, claims, isRecovery: given.recovers, options };
+    return decideWithCell(question, (known, effort) => {
       provisional.begin(known);
-      return search(scenario, all);
+      return search(scenario, all, effort);
     });
   };
   const outputs = { given, request, subject, argument, terminal };
@@ -446,6 +451,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     ...(onFifo && { onFifo }),
     ...(tally.hasAllEpochs && { statesInAll: tally.states }),
   };
+  const isWholePage = cell !== undefined && given.claim.length === 0 && !given.claimed && !given.json;
+  const restOfPage = isWholePage ? await describeRestOfPage(cell, result) : [];
   const report = (): void => {
     if (given.json) {
       terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
@@ -454,7 +461,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };
     terminal.out(reportOf(result, advice, { ...terminal, ...form }));
     const undemanded = isUndemanded ? [`Left out: ${whileIsolated}.`] : [];
-    const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded];
+    const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded, ...restOfPage];
     const call = { subject: argument, options: [...typed, ...ticks] };
     terminal.out(endingLines(result, { ...advice, caveats }, call, terminal).join("\n"));
   };

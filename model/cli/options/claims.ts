@@ -10,6 +10,7 @@ import { isPartlyPromised } from "../../checker/decide/index.ts";
 import { circumstances, InputError, type Scenario, withWitnesses } from "../../checker/index.ts";
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
+import { claimAliases, findAliased } from "../../output/text/aliases.ts";
 import { findClaims, writeClaimOption } from "../../output/text/claim-names.ts";
 import { insteadOf, listed, nearest } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
@@ -48,7 +49,12 @@ export function claimsFrom(
           )
         : undefined;
     const remedy = near === undefined ? insteadOf(typed, names, `claims of ${algorithm}`) : `Did you mean "${near}"?`;
-    throw new InputError("claim-unknown", `check: ${algorithm} has no claim “${typed}”\n${remedy}`);
+    const meant = findAliased(typed, claimAliases);
+    const cause = `${algorithm} has no claim “${typed}”${meant === undefined ? "" : `, which means “${meant}”`}`;
+    const recovery = /recover|live/i.test(typed)
+      ? "\nTo check that a leader returns after a fault, use --recovers."
+      : "";
+    throw new InputError("claim-unknown", `check: ${cause}\n${remedy}${recovery}`);
   });
   const wanted = named.length > 0 ? named : model.claims;
   const isPromised = (claim: Claim): boolean =>

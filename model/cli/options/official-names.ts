@@ -18,12 +18,23 @@ export function withOfficialNames(
   const options = joinOptions(command);
   const readAlgorithm = (typed: string): string =>
     isPath(typed) ? typed : (findAlgorithmName(typed, algorithms) ?? typed);
-  return replaceValues(options, args, (typed, name) => {
-    if (name === undefined) return command.takesAlgorithm ? readAlgorithm(typed) : typed;
+  const joined = command.takesAlgorithm ? joinTitle(options, args, algorithms) : args;
+  // Any further argument is an error, which quotes it as it was typed.
+  const isAlone = readTokens(options, joined).filter(({ kind }) => kind === "positional").length === 1;
+  return replaceValues(options, joined, (typed, name) => {
+    if (name === undefined) return command.takesAlgorithm && isAlone ? readAlgorithm(typed) : typed;
     const option = options[name];
     if (option?.names === "crisis") return readCrisis(typed, option);
     return option?.names === "algorithm" ? readAlgorithm(typed) : typed;
   });
+}
+
+/** Makes one argument of a title that lacks its quotation marks, as in `check token ring`. */
+function joinTitle(options: Options, args: readonly string[], algorithms: Context["algorithms"]): readonly string[] {
+  const places = readTokens(options, args).flatMap(({ kind, index }) => (kind === "positional" ? index : []));
+  const title = places.map((place) => args[place]).join(" ");
+  if (places.length < 2 || isPath(title) || findAlgorithmName(title, algorithms) === undefined) return args;
+  return args.flatMap((word, place) => (place === places[0] ? title : places.includes(place) ? [] : word));
 }
 
 /** The arguments of a command that stores them, with the name of each claim that `--claim` gives by a title or an alias. */

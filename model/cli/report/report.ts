@@ -54,7 +54,9 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
 function headerLines({ algorithm, scenario }: Exploration, told: Told, { width, paint }: Page): readonly string[] {
   const name = `${paint("bold", printable(algorithm))}  `;
   const title = printable(told.title);
-  if (told.hasNotes !== true) return hanging(name, `${title}: ${describeScenarioBriefly(scenario)}`, width);
+  const store = scenario.crashing && told.model?.store;
+  const why = store === undefined ? "" : ` (process ${store} is the store)`;
+  if (told.hasNotes !== true) return hanging(name, `${title}: ${describeScenarioBriefly(scenario)}${why}`, width);
   return [...hanging(name, title, width), ...scenarioInWords(scenario).flatMap((part) => hanging("  ", part, width))];
 }
 

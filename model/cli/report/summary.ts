@@ -143,7 +143,7 @@ function mayBeSeenInSets(result: Exploration): boolean {
 }
 
 /** How much of the state space was explored. */
-function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }: Advice): string {
+function extent(result: Exploration, { full, hasDisk = false, hasNotes = false, hasLimit = true }: Advice): string {
   const { exhaustive, stopped, cut, states, symmetry, strategy, relativeEpochs, saturation, reduction, depth } = result;
   const seen = counted(states, unitOf(result));
   const alike = [
@@ -187,6 +187,8 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }
     case "walks":
       return `Random walks explored only a part of the states: ${seen}. More --walks, more --steps or another --seed may find more.`;
     case "states":
+      if (!hasLimit)
+        return `Not finished: the checker ended the search after ${seen}. To go further, set --max-states.`;
       return `Not finished: --max-states was reached after ${seen}, depth ${grouped(depth)}. Raise it,${inSets} or set a --bound.`;
   }
 }

@@ -31,6 +31,16 @@ describe("an algorithm", () => {
     expect(Object.keys(registry)).toEqual(expect.arrayContaining(Object.keys(algorithmAliases)));
   });
 
+  test("needs no quotation marks around its title", async () => {
+    expect(await read("check", "token", "ring", "--crisis", "partition")).toEqual([
+      "token-ring",
+      "--crisis",
+      "partition",
+    ]);
+    expect(await read("matrix", "record", "lease")).toEqual(["record-lease"]);
+    expect((await run("check", "raft", "ring")).err).toContain("“ring” is one argument too many");
+  });
+
   test("has its aliases in every command and option that takes one", async () => {
     for (const [name, load] of Object.entries(commands)) {
       const takesAlgorithm = /algorithm|proof/i.test((await load()).usage.replace(/\[--from .*/, ""));

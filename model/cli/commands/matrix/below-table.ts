@@ -3,6 +3,7 @@ import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { judge } from "../../../checker/index.ts";
 import { type CellResult, safetyOf } from "../../../matrix/cell-result.ts";
+import { describeMinority } from "../../../matrix/minority.ts";
 import { nameAmong } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { listed, printable } from "../../../output/text/words.ts";
@@ -88,6 +89,9 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
   const outside = all.flatMap(({ own }) => (own === undefined ? [] : unclaimedViolationsIn(own)));
   const unpromised = [...new Set(outside.map((one) => `“${nameOf(one)}”`))];
   const proved = collect((found) => [nameProved(found)]);
+  const minorities = new Set(
+    all.flatMap(({ entry, exploration }) => describeMinority(entry, exploration.verdicts) ?? []),
+  );
   const thrown = refused.filter(({ entry }) => hasItsFault(entry));
   const unanswered = refused
     .filter(({ entry }) => !hasItsFault(entry))
@@ -105,6 +109,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
       ...(reason!.command === undefined ? [] : [`  ${reason!.command}`]),
     ]),
     ...warnOfBounds(all, refused).flatMap((sentence) => wrapped(sentence, width)),
+    ...[...minorities].flatMap((sentence) => wrapped(sentence, width)),
     ...write("", proved, (name, rows) => `“${name}” is proved for any cluster size ${rows}.`),
   ];
   return lines.length === 0 ? [] : ["", ...lines];

@@ -17,6 +17,7 @@ import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
 import { commandOf } from "../../report/found.ts";
 import { locatePage } from "../../report/manual.ts";
+import { nameOf } from "../../report/verdicts.ts";
 import { printFaultLines } from "./fault-lines.ts";
 import { isViolated, statusOf } from "./matrix-status.ts";
 import { findWorstOutcome, type Outcome, type WorstOutcome } from "./worst-outcome.ts";
@@ -128,9 +129,9 @@ function writeLegend(shown: readonly WorstOutcome[], { paint, width }: Terminal)
 /** Only an edited reducer gets here. Its bad cells look like those that Bully is known to have. */
 function writeBrokenPromise(cell: CellResult, { paint, width }: Terminal): readonly string[] {
   const { row, crisis } = cell.entry;
-  const { claim } = judge(cell.exploration).failed[0]!;
-  const text = `${titles[row!]} breaks its promise “${claim}” in the line “${crisis}”, so the exit status is 1. See how:`;
-  return [...hanging(`${paint("red", "✗")} `, text, width), commandOf(cell, claim)];
+  const broken = judge(cell.exploration).failed[0]!;
+  const text = `${titles[row!]} breaks its promise “${nameOf(broken)}” in the line “${crisis}”, so the exit status is 1. See how:`;
+  return [...hanging(`${paint("red", "✗")} `, text, width), commandOf(cell, broken.claim)];
 }
 
 /** One step for each use of the kit. These lines are not wrapped, so that they can be copied. */
