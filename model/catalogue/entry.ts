@@ -32,6 +32,8 @@ export interface Entry {
   readonly own?: Model;
   /** For an entry that is not recorded: the fields of its scenario that the user has set. */
   readonly given?: readonly string[];
+  /** The recorded entry of the same algorithm and crisis, if the user has set nothing else. It is searched, too. */
+  readonly cell?: Entry | undefined;
   /** The fault of such an entry whose ticks the user has not set. */
   readonly fault?: OpenFault | undefined;
   /** Set if the options have removed the fault of such an entry. It is then not explored, and has no answer. */

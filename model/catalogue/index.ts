@@ -248,3 +248,8 @@ function ofRing(
     model: anyModel(tokenRingModelWith(parameters)),
   };
 }
+
+/** The cell of the recorded matrix for an algorithm with its default parameters. */
+export function findRecorded(algorithm: string, crisis: string): Entry | undefined {
+  return catalogue.find((entry) => entry.row === algorithm && entry.crisis === crisis);
+}

@@ -35,7 +35,8 @@ export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }:
 
 /** The verdicts of a decision, with the scenario and the counts of the search that has covered most. */
 export function asWhole({ trial, ...first }: Decision): Exploration {
-  const whole = trial?.inAllEpochs ?? trial?.raised ?? first;
+  const hasBounds = trial?.recorded?.verdicts.some(({ verdict }) => verdict === "holds within bounds");
+  const whole = (hasBounds ? trial?.recorded : undefined) ?? trial?.inAllEpochs ?? trial?.raised ?? first;
   return { ...first, ...whole, verdicts: first.verdicts, stopped: first.stopped ?? whole.stopped };
 }
 

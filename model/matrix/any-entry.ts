@@ -55,6 +55,7 @@ import { addRecoveryOutlook, decideRecoveryOf, expectRecovery } from "./any-reco
 import { decideWithStore } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
+import { decideWithCellOf } from "./recorded-cell.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
@@ -72,12 +73,16 @@ export function* decideClaims(
   limit: () => Limits,
   { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
-  const options = chooseOptions(entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
+  const limits = limit();
   const isAccepted = entry.recorded?.hasOwnWayBack === true;
   const look = entry.recorded?.isEarlier === true ? { isSearched: false } : { isAccepted };
-  const decision = yield* decideWithStore(model, entry, function* (asked, scenario) {
-    const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
-    return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
+  const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isAnswered) => {
+    const keepsLimit = isAnswered || (isTooLarge && recorded === undefined);
+    const options = chooseOptions(entry, limits, { keepsLimit });
+    return decideWithStore(model, entry, function* (asked, scenario) {
+      const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
+      return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
+    });
   });
   // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
   const verdicts = decision.verdicts.map(

@@ -13,6 +13,7 @@ import {
   scenarioOf,
 } from "../catalogue/crises.ts";
 import { changed, type Entry, type MissingFault } from "../catalogue/entry.ts";
+import { findRecorded } from "../catalogue/index.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { findMissingFault } from "../catalogue/missing-fault.ts";
 import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
@@ -26,6 +27,8 @@ export interface AnyProtocol {
   readonly model: Model;
   /** `false` by default. */
   readonly isBuiltIn?: boolean;
+  /** Whether it is a built-in algorithm, and no option changes its rows; `false` by default. */
+  readonly isAsRecorded?: boolean;
   readonly nodes: number;
   /** Whether the user has set that number, so that no row may change it; `false` by default. */
   readonly isSizeGiven?: boolean;
@@ -78,6 +81,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { ab
         crisis: crisis.name,
         scenario,
         given: Object.keys(changes),
+        cell: protocol.isAsRecorded === true ? findRecorded(name, crisis.name) : undefined,
         fault: findOpenFault(scenario, setting),
         missingFault: findMissingFault(crisis, scenario, model, restarts, { parameters, signal }),
         parameters,

@@ -25,6 +25,7 @@ import { asExplored } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
 import { type RecoveryResult, recoveryOf } from "./cell-result.ts";
 import { chooseOptions } from "./effort.ts";
+import { decideWithCellOf } from "./recorded-cell.ts";
 
 /** Decides the claims of `check --recovers` in the scenario of an entry, and in its harder ones. Yields progress. */
 export function* decideRecoveryOf(
@@ -44,7 +45,9 @@ export function* decideRecoveryOf(
   const worst = entry.own?.claims.some(isLiveness) ? undefined : oneCanLeadAgain().name;
   const options = { ...usual, staysAfter: true, testsBounds: true, worst, choice };
   const question = { model, scenario, options, refused: steppingDownClaimsFor(entry), bounds: {} };
-  return readEvidence(entry, yield* decideWithAcceptance(question, (asked) => deciding(asked, scenario, options)));
+  const plan = (): Generator<Progress, Decision> =>
+    decideWithAcceptance(question, (asked) => deciding(asked, scenario, options));
+  return readEvidence(entry, yield* decideWithCellOf(entry, { model, limits, isRecovery: true }, plan));
 }
 
 /** Tells the graphs of an entry which claims recovery will ask for, if it does so in the same scenario. */

@@ -1,5 +1,5 @@
 /**
- * Gives `check` at least the answers that the page of a built-in algorithm has for the same crisis.
+ * Gives `check` and `matrix --crisis` at least the answers that the page of a built-in algorithm has for the same crisis.
  *
  * @remarks
  * A cell of the catalogue has bounds, ticks and reductions that were fitted to it by hand. The planner does not know
@@ -24,7 +24,7 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { optionsOf } from "../catalogue/explore-entry.ts";
 import { leadersClaims, nameImplying } from "../catalogue/leaders.ts";
-import { lookedAtForRecovery, recovering } from "../catalogue/recoveries.ts";
+import { lookedAtForRecovery, modelOf, recovering } from "../catalogue/recoveries.ts";
 import {
   addRefutations,
   chooseEffort,
@@ -35,6 +35,7 @@ import {
   isRefutable,
   listRefutations,
   markAgain,
+  measureEffort,
   usualStatesOfACell,
 } from "../checker/decide/index.ts";
 import {
@@ -42,6 +43,7 @@ import {
   type Exploration,
   type ExploreOptions,
   exploring,
+  type Limits,
   type Progress,
   type Scenario,
   type Verdict,
@@ -49,7 +51,7 @@ import {
 } from "../checker/index.ts";
 import { testLeaders } from "./trial.ts";
 
-/** What `check` asks about a built-in algorithm. */
+/** What a command asks about a built-in algorithm. */
 export interface CellQuestion {
   readonly cell: Entry;
   /** The model of the command. */
@@ -99,6 +101,31 @@ export function* decideWithCell(
   return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);
 }
 
+/**
+ * Does the same for a question of `matrix`, if the entry has a cell that covers it. A lower effort than the usual one,
+ * and an expected table, keep their meaning.
+ *
+ * @param plan - begins the planner. If the cell has answered, no search need go beyond the limit on states
+ */
+export function decideWithCellOf(
+  { cell, scenario, parameters, recorded }: Entry,
+  { model, limits, isRecovery }: { readonly model: Model; readonly limits: Limits; readonly isRecovery: boolean },
+  plan: (isAnswered: boolean) => Generator<Progress, Decision>,
+): Generator<Progress, Decision> {
+  const claims = model.claims.map(({ name }) => name);
+  if (cell === undefined || recorded !== undefined || measureEffort(limits) < 1) return plan(false);
+  if (scenario.requests !== cell.scenario.requests || !hasClaims(cell, claims, isRecovery)) return plan(false);
+  const { maxStates: _, ...rest } = limits;
+  const question = { cell, model, scenario, claims, isRecovery, options: { ...rest, parameters } };
+  return decideWithCell(question, (_known, effort) => plan(effort.maxStates !== undefined));
+}
+
+/** Whether a cell decides all claims of these names. */
+export function hasClaims(cell: Entry, names: readonly string[], isRecovery: boolean): boolean {
+  const known = withWitnesses(isRecovery ? modelOf(cell).claims : cell.model.claims);
+  return names.every((name) => known.some((claim) => claim.name === name));
+}
+
 function isOwnScenario(ofCell: Scenario, asked: Scenario): boolean {
   const hasMoreTicks = !isPartOf(ofCell, { ...asked, bounds: {} });
   const isSame = isPartOf(ofCell, asked) && isPartOf(asked, ofCell);
@@ -124,7 +151,7 @@ function isUnanswered({ verdict, bounds, notTested }: Verdict): boolean {
   return verdict === "undecided" || (verdict === "holds within bounds" && (bounds !== undefined || lacksWitness));
 }
 
-function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<Progress, CellAnswers> {
+function* searchCell({ cell, model, scenario, claims, options }: CellQuestion): Generator<Progress, CellAnswers> {
   const { parameters, examples: _, ...limits } = options;
   const entry = { ...cell, parameters, model: changed(model, { claims: cell.model.claims }) };
   // The test of the bounds reads the verdicts about the number of leaders.
@@ -135,7 +162,7 @@ function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<
   const holdsBeyond = (name: string): boolean =>
     beyond.some(({ verdicts }) => verdicts.some(({ claim, verdict }) => claim === name && verdict === "holds"));
   const verdicts = found.verdicts.flatMap((one): readonly Verdict[] => {
-    if (one.verdict === "undecided") return [];
+    if (one.verdict === "undecided" || !hasAllRuns(cell.scenario, scenario)) return [];
     if (one.verdict !== "holds within bounds") return [one];
     if (holdsBeyond(nameImplying(one.claim))) return [{ ...one, verdict: "holds" }];
     return trial?.isUnearned === false ? [one] : [];
@@ -144,12 +171,15 @@ function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<
 }
 
 /** What holds with a shorter fault than that of the command does not count. */
+function hasAllRuns(searched: Scenario, asked: Scenario): boolean {
+  return isPartOf({ ...asked, bounds: {} }, { ...searched, bounds: {} });
+}
+
 function* searchRecovery({ cell, scenario, options }: CellQuestion): Generator<Progress, CellAnswers> {
   const { parameters, examples: _, ...limits } = options;
   const { exploration } = yield* recovering({ ...cell, parameters }, limits);
-  const hasAllRuns = isPartOf({ ...scenario, bounds: {} }, exploration.scenario);
   const verdicts = exploration.verdicts.filter(
-    ({ verdict }) => verdict === "violated" || (verdict === "holds" && hasAllRuns),
+    ({ verdict }) => verdict === "violated" || (verdict === "holds" && hasAllRuns(exploration.scenario, scenario)),
   );
   return { search: { ...exploration, verdicts }, beyond: [] };
 }

@@ -26,6 +26,21 @@ test.each<[string, Partial<Subject>, object, string, string, boolean]>([
   expect(cell?.id).toBe(isSearched ? "raft, late messages" : undefined);
 });
 
+test.each<[string, string, readonly (readonly [string, string])[], boolean]>([
+  ["raft", "crash and return", [], true],
+  ["raft", "crash and return", [["fairness", "returns=weak"]], false],
+  ["record-lease", "crash and return", [], false],
+  ["record-lease", "crash and return", [["fairness", "returns=weak"]], true],
+  ["record-lease", "partition", [], true],
+])(
+  "The recovery of %s under %s counts only with the fairness of its page: %j",
+  async (name, crisis, more, isSearched) => {
+    const subject = { name, isBuiltIn: true, ...registry[name]! };
+    const cell = await findCell(subject, crisis, calmScenario, ["one leads for good"], [["recovers"], ...more]);
+    expect(cell !== undefined).toBe(isSearched);
+  },
+);
+
 async function report(line: string, algorithms = registry): Promise<{ status: number; text: string }> {
   const { status, out } = await recorded(["check", ...line.split(" ")], { algorithms });
   return { status, text: out.replaceAll(/\s+/g, " ") };
@@ -84,4 +99,35 @@ test("A claim whose witness lies beyond the default bounds gets the bounds of th
   expect(status).toBe(0);
   expect(text).toContain("one leader per epoch: holds within bounds");
   expect(text).toContain("Every state with term ≤ 2 and depth ≤ 10 is covered.");
+});
+
+test("The report names what else the page has: both sides elect, and recovery is a question of its own", async () => {
+  const bothSides = "Both sides of a partition can elect a leader";
+  const { text } = await report("token-ring --crisis partition");
+  expect(text).toContain(bothSides);
+  expect(text).toContain("To look for a livelock or a deadlock, add --recovers.");
+  expect((await report("token-ring --crisis paused-process")).text).not.toContain(bothSides);
+  expect((await report("token-ring --crisis partition --recovers")).text).not.toContain("Recovery was not checked");
+  const table = await recorded(["matrix", "token-ring", "--crisis", "partition"], { algorithms: registry });
+  expect(table.out).toContain(bothSides);
+});
+
+test("Raft has two leaders in a partition, but not on both sides", { tags: "long" }, async () => {
+  const { text } = await report("raft --crisis partition --requests 0");
+  expect(text).toContain("two processes can lead at once");
+  expect(text).not.toContain("Both sides");
+});
+
+test("A loop that needs the bounds of the page is found, also by the suggested command", { tags: "long" }, async () => {
+  const { status, text } = await report("raft-production --crisis slow-network --recovers");
+  expect(status).toBe(1);
+  const [, next] = /npx interregnum check (.*?) --trace json/.exec(text)!;
+  expect((await report(next!)).text).toMatch(/eventually one leader stays: violated: a loop/);
+});
+
+test("A row of the matrix gets the number of leaders of the page, with its bounds", { tags: "long" }, async () => {
+  const call = "matrix raft-production --crisis crash-and-return --safe".split(" ");
+  const { status, out } = await recorded(call, { algorithms: registry });
+  expect(out).toMatch(/^crash and return +fenced .* term ≤ 3, inflight ≤ 4$/m);
+  expect(status).toBe(0);
 });

@@ -1,21 +1,19 @@
 /** What the page of a built-in algorithm knows, and `check` uses: the scenario of a cell, and the proofs. */
 import { calm } from "../../../spec/crisis.ts";
 import type { Entry } from "../../catalogue/entry.ts";
-import { modelOf } from "../../catalogue/recoveries.ts";
+import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { isAboutRuns } from "../../checker/decide/index.ts";
-import { type Decision, judge, type Scenario, withWitnesses } from "../../checker/index.ts";
+import { type Decision, judge, type Scenario } from "../../checker/index.ts";
+import { hasClaims } from "../../matrix/recorded-cell.ts";
 import type { Subject } from "../load/subject.ts";
+import { isUnchanged } from "../load/unchanged.ts";
+import { writeRecoveryOptions } from "../report/check-command.ts";
 import type { Call } from "../report/ending.ts";
-
-/** Whether the subject is an algorithm of the package, with its own protocol and claims. */
-export function isUnchanged({ isBuiltIn, name, model }: Subject): boolean {
-  return isBuiltIn && registry[name]?.model === model;
-}
 
 /** The options that leave the choice of the scenario and of the searches to `check`. Any other keeps its meaning. */
 const neutralOptions: readonly string[] = [
-  ...["crisis", "claim", "claimed", "recovers", "nodes", "requests", "memory", "max-call"],
+  ...["crisis", "claim", "claimed", "recovers", "fairness", "nodes", "requests", "memory", "max-call"],
   ...["notes", "progress", "trace", "trace-out", "json", "junit", "github", "smoke"],
 ];
 
@@ -34,12 +32,14 @@ export async function findCell(
   const isUsual = isUnchanged(subject) && subject.bounds === registry[subject.name]!.bounds;
   if (!isUsual || claims.length === 0 || !options.every(([name]) => neutralOptions.includes(name))) return undefined;
   // The check of a file does not need the catalogue, and need not wait for it.
-  const { catalogue } = await import("../../catalogue/index.ts");
-  const cell = catalogue.find((entry) => entry.row === subject.name && entry.crisis === crisis);
+  const { findRecorded } = await import("../../catalogue/index.ts");
+  const cell = findRecorded(subject.name, crisis);
   if (cell === undefined || cell.scenario.nodes !== nodes || cell.scenario.requests !== requests) return undefined;
   const isRecovery = options.some(([name]) => name === "recovers");
-  const known = withWitnesses(isRecovery ? modelOf(cell).claims : cell.model.claims).map(({ name }) => name);
-  return claims.every((name) => known.includes(name)) ? cell : undefined;
+  // A cell assumes that a crashed store returns, so its answers count only if the call assumes that, too.
+  const fairness = options.flatMap(([name, value]) => (name === "fairness" ? value : []));
+  if (fairness.join() !== (isRecovery && mustReturn(cell) ? "returns=weak" : "")) return undefined;
+  return hasClaims(cell, claims, isRecovery) ? cell : undefined;
 }
 
 /**
@@ -65,6 +65,6 @@ export async function describeRestOfPage(cell: Entry, { verdicts, stopped }: Dec
   const { describeMinority } = await import("../../matrix/minority.ts");
   const minority = describeMinority(cell, verdicts);
   const isAsked = cell.crisis === calm.name || verdicts.some(isAboutRuns);
-  const recovery = "Recovery was not checked. To look for a livelock or a deadlock, add --recovers.";
+  const recovery = `Recovery was not checked. To look for a livelock or a deadlock, add ${writeRecoveryOptions(cell)}.`;
   return [...(minority === undefined ? [] : [minority]), ...(isAsked ? [] : [recovery])];
 }

@@ -4,7 +4,7 @@ import { listUnmet } from "../../catalogue/conditions/search.ts";
 import { unmetNeedOf } from "../../checker/explore/tested.ts";
 import { configurationsOf, type Decision, type Limits, type Verdict } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
-import { isUnchanged } from "./check-built-in.ts";
+import { isUnchanged } from "../load/unchanged.ts";
 
 /** The search for a condition gets the states of the decision, within these limits. */
 const states = { least: 20_000, most: 300_000 } as const;

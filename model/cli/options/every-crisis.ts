@@ -3,6 +3,7 @@ import { changed } from "../../catalogue/entry.ts";
 import { calmScenario, InputError } from "../../checker/index.ts";
 import type { AnyProtocol } from "../../matrix/any-protocol.ts";
 import type { Subject } from "../load/subject.ts";
+import { isUnchanged } from "../load/unchanged.ts";
 import type { Given } from "./options.ts";
 import { parametersFrom } from "./parameters.ts";
 import { boundsFrom, changesFrom, readCrisis, settingOptions } from "./scenario.ts";
@@ -57,6 +58,7 @@ export function readProtocol(name: string, subject: Subject, given: Given<typeof
     name,
     model,
     isBuiltIn: subject.isBuiltIn,
+    isAsRecorded: isUnchanged(subject) && findGiven({ ...given, crisis: [] }) === undefined,
     nodes,
     isSizeGiven: given.nodes !== undefined,
     lateTicks,

@@ -31,7 +31,12 @@ export function checkCommand(entry: Entry, isForRecovery = false): string {
 
 /** The command that decides whether an entry of the matrix recovers. */
 export function recoveryCommand(entry: Entry): string {
-  return `${checkCommand(entry, true)} --recovers${mustReturn(entry) ? restartOption : ""}`;
+  return `${checkCommand(entry, true)} ${writeRecoveryOptions(entry)}`;
+}
+
+/** The options that ask whether an entry recovers, with what the matrix assumes there. */
+export function writeRecoveryOptions(entry: Entry): string {
+  return `--recovers${mustReturn(entry) ? restartOption : ""}`;
 }
 
 const restartOption = " --fairness returns=weak";

@@ -2,7 +2,8 @@
 /** Under a named crisis, `check` gives a built-in algorithm at least the answers of its page. */
 import { expect, test } from "vitest";
 import { plainName } from "../../output/text/words.ts";
-import { cells, listWeakerAnswers } from "./fixtures/pages.ts";
+import { writeRecoveryOptions } from "../report/check-command.ts";
+import { cells, listWeakerAnswers, listWeakerRecoveries } from "./fixtures/pages.ts";
 import { interregnum } from "./fixtures/program.ts";
 
 /** In the last two, the planner alone gives less than the page. */
@@ -12,6 +13,8 @@ const sample = [
   "raft-production, fast clock",
   "raft-production, slow network",
 ];
+
+const sampleOfRecovery = ["bully, missing link", "raft-production, slow network"];
 
 for (const cell of cells) {
   test(cell.id, { tags: sample.includes(cell.id) ? ["gate"] : [] }, async () => {
@@ -23,5 +26,12 @@ for (const cell of cells) {
     const decision = JSON.parse(out);
     expect(decision.verdicts.length).toBeGreaterThanOrEqual(claims.length);
     expect(listWeakerAnswers(cell, decision)).toEqual([]);
+  });
+
+  test(`${cell.id}: recovery`, { tags: sampleOfRecovery.includes(cell.id) ? ["gate"] : [] }, async () => {
+    const options = ["--crisis", plainName(cell.crisis!), ...writeRecoveryOptions(cell).split(" "), "--json"];
+    const { status, out, err } = await interregnum(["check", cell.algorithm, ...options]);
+    expect([0, 1, 3], err).toContain(status);
+    expect(listWeakerRecoveries(cell, JSON.parse(out))).toEqual([]);
   });
 }

@@ -3,6 +3,7 @@ import type { Entry } from "../../../catalogue/entry.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { entriesFor } from "../../../matrix/any-protocol.ts";
 import type { Subject } from "../../load/subject.ts";
+import { isUnchanged } from "../../load/unchanged.ts";
 import { type everyCrisisOptions, readProtocol } from "../../options/every-crisis.ts";
 import type { Given } from "../../options/options.ts";
 import { modelOf, type WorkerArgument } from "../../options/worker-model.ts";
@@ -14,8 +15,8 @@ export interface EntrySource extends WorkerArgument {
 }
 
 /** Whether a thread would load the same protocol. Another program is not started once for each thread. */
-export function canLoadAgain({ isBuiltIn, name, model }: Subject): boolean {
-  return isBuiltIn ? registry[name]?.model === model : !isForeignLoaded();
+export function canLoadAgain(subject: Subject): boolean {
+  return subject.isBuiltIn ? isUnchanged(subject) : !isForeignLoaded();
 }
 
 /** Loads the entries in another thread, after the first one has found them. */
