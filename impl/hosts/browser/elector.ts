@@ -5,6 +5,7 @@ import { lease } from "../../algorithms/lease/lease.ts";
 import type { Announcer } from "../announcer.ts";
 import { Closable } from "../closable.ts";
 import { HostError, markPassing } from "../error.ts";
+import { findProtocolMistake } from "../given-algorithm.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
@@ -49,7 +50,7 @@ const kinds: Readonly<Record<keyof TabElectorOptions, Kind>> = {
   graceMs: "number",
   mayLead: "switch",
   locks: "boolean",
-  algorithm: "object",
+  algorithm: "unknown",
   onError: "function",
   onWarning: "function",
 };
@@ -325,6 +326,13 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
   }
 }
 
+/** Tabs ask a grantor for a lease, and read its duration from the timer of that name. */
+function findLeaseMistake(protocol: Protocol<Lease>): string | null {
+  const timers = protocol.timers({ self: me, processes: [grantorId, me], parameters: null });
+  if (timers.lease !== undefined) return null;
+  return `algorithm is ${protocol.name}, which has no timer lease\nTabs only run lease from "interregnum/lease", or a changed copy of it.`;
+}
+
 /** The likely reason why no tab leads, and the remedy. */
 function explainVacancy(failure: string | null): string {
   return failure === null
@@ -352,6 +360,8 @@ export function createTabElector(options: TabElectorOptions): TabElector {
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
   }
+  const mistake = findProtocolMistake("algorithm", algorithm, "lease") ?? findLeaseMistake(algorithm);
+  if (mistake !== null) throw new TypeError(`createTabElector: ${mistake}`);
   if (!(tickMs >= 10 && tickMs <= 600_000)) {
     throw new RangeError(`tickMs is ${tickMs}: give a number of milliseconds from 10 to 600000`);
   }

@@ -5,6 +5,7 @@ import { hostAlgorithm } from "../as-checked.ts";
 import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
+import { findModelMistake } from "../given-algorithm.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
 import { describeLacks, findRequirements } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
@@ -51,7 +52,7 @@ export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
 }
 
 const kinds: Readonly<Record<keyof MemoryOptions<Vocabulary>, Kind>> = {
-  algorithm: "object",
+  algorithm: "unknown",
   size: "number",
   seed: "number",
   parameters: "unknown",
@@ -247,7 +248,8 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const check = (isFine: boolean, what: string): void => {
     if (!isFine) throw new RangeError(`createMemoryCluster: ${what}`);
   };
-  check(algorithm !== undefined, "algorithm is missing: give a model, such as raftModel");
+  const mistake = findModelMistake(algorithm);
+  check(mistake === null, mistake ?? "");
   check(Number.isInteger(size) && size >= 1, `size is ${size}: give a whole number of at least 1`);
   check(Number.isSafeInteger(seed) && seed >= 0, `seed is ${seed}: give a whole number of at least 0`);
   check(

@@ -4,7 +4,8 @@ import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
-import type { Kind } from "../known-options.ts";
+import { findModelMistake } from "../given-algorithm.ts";
+import { type Kind, warnOfIgnored } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { findRequirements } from "../needs.ts";
 import { restTicks } from "../runner.ts";
@@ -89,7 +90,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
 export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id" | "processes", Kind>> = {
   id: "unknown",
   processes: "object",
-  algorithm: "object",
+  algorithm: "unknown",
   isMessage: "function",
   tickMs: "number",
   graceMs: "number",
@@ -135,6 +136,7 @@ export function checkOption(isFine: boolean, what: string): void {
  * @throws HostError `option`
  */
 export function checkOptions(given: GivenOptions, listed: readonly string[]): Checked {
+  checkAlgorithm(given);
   const { algorithm = standard, tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
   const check = checkOption;
   const isStandard = algorithm.protocol?.name === standard.protocol.name;
@@ -172,6 +174,21 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   );
   check(cluster !== "" && cluster.length <= 100, "cluster is empty, or longer than 100 characters");
   return { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters: given.algorithm === undefined };
+}
+
+/** A wrong import can make `algorithm` undefined, which also chooses the default. Only `isMessage` then hints at it. */
+function checkAlgorithm(given: GivenOptions): void {
+  if (given.algorithm !== undefined) {
+    const mistake = findModelMistake(given.algorithm);
+    checkOption(mistake === null, mistake ?? "");
+  } else if (given.isMessage !== undefined) {
+    const remedy = "If you have given an algorithm, check the name in its import. Otherwise leave isMessage out.";
+    warnOfIgnored(
+      "createElector",
+      given,
+      `isMessage, and runs its default algorithm: algorithm is undefined\n${remedy}`,
+    );
+  }
 }
 
 /** An algorithm checks its parameters when it makes its first state. That must happen before anything is opened. */

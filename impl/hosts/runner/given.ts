@@ -4,9 +4,8 @@ import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findClusterMistake } from "../../algorithms/check-cluster.ts";
 import { dropUndefinedIn } from "../as-checked.ts";
 import { HostError } from "../error.ts";
+import { findProtocolMistake } from "../given-algorithm.ts";
 import { guardSteps } from "./guard.ts";
-
-const functions = ["init", "step", "durable", "leadership", "timers"] as const;
 
 /** Each wrapper remembers the states that it has cleaned, so `feed` must not make a new one for each input. */
 const wrappers: WeakMap<object, Protocol> = new WeakMap();
@@ -22,11 +21,8 @@ export function describeMistake(caller: string, mistake: string): HostError {
  * @throws HostError `option`
  */
 export function readProtocol<V extends Vocabulary>(caller: string, protocol: Protocol<V>): Protocol<V> {
-  const missing = functions.find((name) => typeof protocol?.[name] !== "function");
-  if (missing !== undefined) {
-    const remedy = 'Give a protocol, such as raft from "interregnum/raft". If you have a model, give model.protocol.';
-    throw describeMistake(caller, `the protocol has no function ${missing}\n${remedy}`);
-  }
+  const mistake = findProtocolMistake("the protocol", protocol);
+  if (mistake !== null) throw describeMistake(caller, mistake);
   const wrapper = wrappers.get(protocol) ?? guardSteps(dropUndefinedIn(protocol));
   wrappers.set(protocol, wrapper);
   return wrapper as Protocol<V>;

@@ -65,7 +65,7 @@ export interface Settings extends Omit<RunnerOptions, "cluster"> {
 const name = "createRunner";
 
 const kinds: Readonly<Record<keyof RunnerOptions, Kind>> = {
-  protocol: "object",
+  protocol: "unknown",
   cluster: "object",
   send: "function",
   storage: "object",
