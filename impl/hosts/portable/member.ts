@@ -10,6 +10,7 @@ import { findResumption } from "../log.ts";
 import { describeLacks, findRequirements, type Requirements } from "../needs.ts";
 import { hasPreVotes, type Paced } from "../pacing.ts";
 import { Premises } from "../premises.ts";
+import { RefusedMessages } from "../refused-messages.ts";
 import { findHeir, givesUpLead, type Leading } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { AgreedVoters } from "./agreed-voters/agreed-voters.ts";
@@ -61,6 +62,7 @@ export class Member {
   readonly #errors: CountedErrors;
   readonly #warnOnce: (warning: HostError) => void;
   readonly #reporter: Reporter;
+  readonly #refusedMessages: RefusedMessages;
 
   constructor(checked: Checked, services: Services, errors: CountedErrors) {
     const { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters } = checked;
@@ -73,6 +75,8 @@ export class Member {
     this.#warnOnce = skipRepeats<HostError>(errors.warn);
     this.#protocol = algorithm.protocol;
     this.#reporter = new Reporter(names, options.log, errors.report);
+    const nameOf = (process: ProcessId): string => names.of(process);
+    this.#refusedMessages = new RefusedMessages({ self: id, listed: ids, nameOf, warn: errors.warn });
     const first = arrangeCluster(algorithm, { self: id, processes: ids, parameters });
     const requirements = findRequirements(algorithm, first);
     this.#tickMs = tickMs;
@@ -423,13 +427,18 @@ export class Member {
     this.#membership.keep?.(frame);
     if (runner === null) return;
     const read = this.#membership.read(frame);
-    if (read === null) this.#reporter.refuse("not a message");
+    if (read === null) this.#refuseMessage(frame);
     else if (runner.backlog >= mostWaiting) this.#reporter.refuse("too busy");
     else if (!this.#restraint.hold(frame)) {
       this.#reporter.count.received += 1;
       this.#errors.meter.noteMessage(from, this.id);
       runner.feed({ type: "arrival", from, incarnation, to, message: read.message });
     }
+  }
+
+  #refuseMessage({ from, content }: Frame): void {
+    this.#reporter.refuse("not a message");
+    this.#refusedMessages.note(from, content, this.#membership.objection);
   }
 
   /** If a protocol throws, it is broken: the process stops, as in a crash. */

@@ -6,6 +6,7 @@ import type { Lifecycle } from "../lifecycle-runner.ts";
 import type { Requirements } from "../needs.ts";
 import type { Paced } from "../pacing.ts";
 import type { Premises } from "../premises.ts";
+import type { Objection } from "../refused-messages.ts";
 import type { Surroundings } from "../runner.ts";
 import type { Boot } from "../voters/vocabulary.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
@@ -36,6 +37,8 @@ export interface Membership {
   judge(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
   /** The message in a frame as the reducer takes it; `null` if the frame has none. */
   read(frame: Frame): { readonly message: unknown } | null;
+  /** What the warning says if `read` has found no message. */
+  readonly objection: Objection;
   /** Whether the program may give this request to the reducer. */
   allows(request: unknown): boolean;
   /** What the program is to know of the leader that the algorithm names. */

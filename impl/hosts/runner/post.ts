@@ -1,6 +1,7 @@
 /** Sends and reads the letters of one runner. Whatever fails here is a lost message, and gives a warning. */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
+import { RefusedMessages, showForeignText } from "../refused-messages.ts";
 import { warn } from "../warnings.ts";
 import { formatLetter, type Letter, parseLetter } from "./letters.ts";
 import type { Settings } from "./options.ts";
@@ -11,9 +12,16 @@ export class Post {
   readonly #unreachable: Set<ProcessId> = new Set();
   /** The remedies for ignored texts that a warning has named. */
   readonly #advised: Set<string> = new Set();
+  readonly #refused: RefusedMessages;
 
   constructor(settings: Settings) {
     this.#settings = settings;
+    this.#refused = new RefusedMessages({
+      self: settings.cluster.self,
+      listed: settings.cluster.processes,
+      nameOf: String,
+      warn: (warning) => warn(settings.onWarning, warning),
+    });
   }
 
   send(letter: Omit<Letter, "protocol" | "from">): void {
@@ -30,12 +38,11 @@ export class Post {
     }
     // A network may deliver each text to all processes.
     if (letter.to !== cluster.self) return null;
-    if (letter.protocol !== protocol.name) {
-      return this.#ignore(`messages of the protocol ${letter.protocol}`, "Run the same protocol in all processes.");
-    }
     if (!cluster.processes.includes(letter.from)) {
-      return this.#ignore(`process ${letter.from}, which is not in its list`, "Give all processes the same list.");
+      const stranger = showForeignText(String(letter.from));
+      return this.#ignore(`process ${stranger}, which is not in its list`, "Give all processes the same list.");
     }
+    if (letter.protocol !== protocol.name) return this.#refuseProtocol(letter);
     return letter;
   }
 
@@ -50,6 +57,15 @@ export class Post {
       const what = `process ${cluster.self} cannot send to process ${to}: ${String(cause)}`;
       warn(onWarning, new HostError("transport", `${what}\nMessages are lost until send works again.`, { cause }));
     }
+  }
+
+  #refuseProtocol({ from, protocol, message }: Letter): null {
+    this.#refused.note(from, message, {
+      code: "transport",
+      reason: `it runs the protocol ${showForeignText(String(protocol))}`,
+      remedy: "Run the same protocol in all processes.",
+    });
+    return null;
   }
 
   #ignore(what: string, remedy: string): null {

@@ -7,6 +7,7 @@ import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { type Paced, pace } from "../../pacing.ts";
+import type { Objection } from "../../refused-messages.ts";
 import type { Surroundings } from "../../runner.ts";
 import { fromFixedMessage, toFixedMessage } from "../../voters/fixed.ts";
 import { isVotersMessage } from "../../voters/messages.ts";
@@ -148,6 +149,14 @@ export class AgreedVoters implements Membership {
     const voters = this.#met.get(from) ?? null;
     if (voters === null) return isVotersMessage(this.#booted, content) ? { message: content } : null;
     return isRaftProductionMessage(this.cluster, content) ? { message: fromFixedMessage(content, voters) } : null;
+  }
+
+  get objection(): Objection {
+    return {
+      code: "message",
+      reason: "the default algorithm has no such messages, so they are lost",
+      remedy: "If that process runs a changed algorithm, give all processes the same algorithm and isMessage.",
+    };
   }
 
   allows(request: unknown): boolean {

@@ -8,6 +8,7 @@ import { findTraits } from "../../../algorithms/requirements.ts";
 import { restrictCandidacy } from "../../candidacy.ts";
 import { raised, startsFromDisk } from "../../first-epoch.ts";
 import { pace } from "../../pacing.ts";
+import type { Objection } from "../../refused-messages.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import { describeRepeatedEpochs } from "../error.ts";
 import type { Frame } from "../frames.ts";
@@ -124,6 +125,15 @@ export class FixedList implements Membership {
 
   read({ content }: Frame): { readonly message: unknown } | null {
     return this.#options.isMessage(this.cluster, content) ? { message: content } : null;
+  }
+
+  get objection(): Objection {
+    return {
+      code: "message",
+      reason: "isMessage returns false for them, so they are lost",
+      remedy:
+        "If you have changed the messages of the algorithm, change their test, too. Give every process an isMessage that accepts all that the others send.",
+    };
   }
 
   allows(): boolean {
