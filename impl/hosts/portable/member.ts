@@ -1,3 +1,27 @@
+/**
+ * A *member* is one process of an election between processes. It runs the algorithm, and connects it to the files, the
+ * network and the clock. `Elector` is its public face. It leaves the decisions to its parts:
+ *
+ * - The *gate* decides when the algorithm boots. Each boot is an *incarnation*, with a higher number than the last.
+ * - The *membership* decides who takes part. It reads the *terms*: the settings that two processes compare first.
+ * - The *premises* keep what the algorithm assumes, and the *restraint* holds back votes after a restart.
+ * - The *herald* passes the leader to the lifecycle, which runs the user's work.
+ *
+ * A member is in one of these states:
+ *
+ * - Waiting: it has no runner. It reads its files, rests after a resignation, or waits for other processes.
+ * - Running: a runner feeds the algorithm. `#stop` leads back to waiting, as a crash and a restart would.
+ * - Ended: the user has closed it, or `#end` has after a fatal error. It never boots again.
+ *
+ * Invariant: each report of the network, and each timer and finished write of the algorithm, enters through
+ * `#guarded`. If anything throws there, the state is unknown. So the member ends before it sends another message, and
+ * `onError` gets the first such error. No error goes back into the transport.
+ *
+ * Example: process b boots as incarnation 7, writes that number, and only then opens the network. Process a connects.
+ * The network reports `agreed` for its terms, then `meeting`, `met` and `changed`. A heartbeat arrives as `message`, and
+ * passes the test of messages. The algorithm names a as the leader, and `#tell` passes that to the herald. If the
+ * algorithm throws instead, b closes its connections, and `onError` gets the error with `isFatal`.
+ */
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findTraits } from "../../algorithms/requirements.ts";
@@ -24,7 +48,7 @@ import { Gate } from "./gate.ts";
 import { Herald } from "./herald.ts";
 import { mostWaiting } from "./limits.ts";
 import type { Membership, Parts, Start } from "./membership.ts";
-import { Network } from "./network.ts";
+import { Network, type NetworkReports } from "./network.ts";
 import type { Checked, CommonOptions } from "./options.ts";
 import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
@@ -35,7 +59,9 @@ import { Ticks } from "./ticks.ts";
 import { hostTime, runSoon } from "./time.ts";
 import { Transfer } from "./transfer.ts";
 
-/** The core of an elector: it boots the algorithm, and connects it to files, network and clock. */
+/** Stands in for terms that could not be computed. The member has ended then, so they are never sent. */
+const noTerms: Omit<Terms, "beatMs"> = { members: [], parameters: null, epoch: null };
+
 export class Member {
   readonly id: ProcessId;
   readonly lifecycle: Lifecycle<AbortSignal>;
@@ -90,7 +116,7 @@ export class Member {
         errors.report(error);
       },
       // The algorithm first gets what has waited for the storage.
-      resumed: () => runSoon(() => this.#herald.update()),
+      resumed: () => this.#guardSoon(() => this.#herald.update()),
       failed: (error) => this.#end(error),
       warn: errors.warn,
     });
@@ -153,9 +179,9 @@ export class Member {
         news: () => ({ reigns: this.lifecycle.announcer.reign !== null, ...this.#membership.news }),
         takesOld: requirements.needs.includes("every message"),
         checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(requirements, first),
-        terms: (to) => ({ ...this.#membership.describeTerms(to), tickMs }),
+        terms: (to) => ({ ...(this.#guarded(() => this.#membership.describeTerms(to)) ?? noTerms), tickMs }),
       },
-      {
+      this.#guardReports({
         agreed: (other, terms, hasDialled) => this.#agreed(other, terms, hasDialled),
         turnedAway: (by, why) => this.#giveWay(`process ${names.of(by)} refuses process ${names.of(id)}: ${why}`),
         foundUnlisted: () => this.#membership.noteUnlisted?.(),
@@ -170,20 +196,20 @@ export class Member {
           if (!isConnected) this.#reporter.log(`process ${names.of(other)} is not connected any more`);
           if (!isConnected) this.#membership.lose?.(other);
           // The user's listeners must not run in the middle of a change of the network.
-          runSoon(() => {
+          this.#guardSoon(() => {
             this.#membership.noteConnections?.();
             this.#herald.update();
           });
         },
         foundClosed: (refusals) => this.#paced?.noteRefusals?.(refusals),
-        message: (frame) => this.#guarded(() => this.#receive(frame)),
+        message: (frame) => this.#receive(frame),
         heard: (news) => {
           if (news.reigns) this.lifecycle.noteOtherReign();
           this.#membership.hear(news);
         },
-        welcomed: () => runSoon(() => this.#membership.noteConnections?.()),
+        welcomed: () => this.#guardSoon(() => this.#membership.noteConnections?.()),
         refused: (why) => this.#reporter.refuse(why),
-      },
+      }),
     );
     this.#transfer = new Transfer({
       algorithm,
@@ -296,6 +322,7 @@ export class Member {
       tell: (leadership) => this.#tell(leadership),
       receive: (frame) => this.#guarded(() => this.#receive(frame)),
       ask: (request) => this.#feed(request),
+      runSoon: (action) => this.#guardSoon(action),
       warn: this.#errors.warn,
       warnOnce: this.#warnOnce,
     };
@@ -415,7 +442,7 @@ export class Member {
     if (to === this.id) {
       const runner = this.#runner;
       const arrival = { type: "arrival", from: to, incarnation, to: incarnation, message } as const;
-      runSoon(() => this.#guarded(() => runner?.feed(arrival)));
+      this.#guardSoon(() => runner?.feed(arrival));
     } else if (!this.#network.send(to, toIncarnation, message)) {
       this.#end(new RangeError(`a message to process ${to} is too long for a frame`));
     }
@@ -441,13 +468,28 @@ export class Member {
     this.#refusedMessages.note(from, content, this.#membership.objection);
   }
 
-  /** If a protocol throws, it is broken: the process stops, as in a crash. */
-  #guarded(action: () => void): void {
+  /** If the action throws, the process ends as in a crash, and the result is `null`. */
+  #guarded<Result>(action: () => Result): Result | null {
     try {
-      action();
+      return action();
     } catch (error) {
-      this.#end(error);
+      // The end closes the connections, whose reports may throw again.
+      if (!this.hasFatalError) this.#end(error);
+      return null;
     }
+  }
+
+  #guardSoon(action: () => void): void {
+    runSoon(() => this.#guarded(action));
+  }
+
+  /** Guards every report. If `agreed` throws, its `null` admits nobody, since the connection is closed by then. */
+  #guardReports(reports: NetworkReports): NetworkReports {
+    const guarded = Object.entries(reports).map(([name, report]) => [
+      name,
+      (...given: unknown[]) => this.#guarded(() => report(...given)),
+    ]);
+    return Object.fromEntries(guarded);
   }
 
   /** Stops the current incarnation. */

@@ -95,6 +95,8 @@ export interface Parts {
   tell(leadership: Leadership): void;
   receive(frame: Frame): void;
   ask(request: unknown): void;
+  /** Runs an action once the network has finished its change. If it throws, the process ends. */
+  runSoon(action: () => void): void;
   warn(warning: HostError): void;
   /** Skips a warning that was given before. */
   warnOnce(warning: HostError): void;

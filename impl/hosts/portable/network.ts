@@ -503,6 +503,8 @@ export class Network {
       connection.showLife();
       if (connection.isClosed) return;
       this.#reports.meeting(other.id, other.incarnation);
+      // The process may have ended in that report.
+      if (connection.isClosed) return;
       this.#ports.noteConnected(other.id);
       link.adopt(connection, other.incarnation);
       this.#reports.met(other.id, terms);

@@ -18,7 +18,6 @@ import type { Checked } from "../options.ts";
 import { arrangeCluster } from "../order.ts";
 import type { News } from "../pulse.ts";
 import type { Terms } from "../terms.ts";
-import { runSoon } from "../time.ts";
 import { Admission } from "./admission.ts";
 import { Revival } from "./revival.ts";
 import { Skips } from "./skips.ts";
@@ -101,7 +100,7 @@ export class FixedList implements Membership {
   }
 
   judge(other: Other, terms: Terms | null): ConnectionRefusal | null {
-    const { gate, premises, reporter, warnOnce } = this.#parts;
+    const { gate, premises, reporter, runSoon, warnOnce } = this.#parts;
     if (terms === null) {
       // The first release does not say its epoch. To wait for that would leave the cluster without a leader.
       this.#revival.meet(other.id, 0);
