@@ -106,6 +106,7 @@ export class AgreedVoters implements Membership {
 
   stop(): void {
     this.#settling.stop();
+    this.#reception.stop();
     this.#met.clear();
     this.#leastEpoch = 0;
   }
@@ -170,6 +171,8 @@ export class AgreedVoters implements Membership {
   }
 
   explainWait(): string | null {
+    const oldFiles = this.#reception.explainOldFiles();
+    if (oldFiles !== null) return oldFiles;
     const { network, reporter } = this.#parts;
     const { connected } = network;
     const allAbstain =

@@ -4,7 +4,7 @@ import { epochAt } from "../../first-epoch.ts";
 import { pickSharedParameters } from "../../voters/fixed.ts";
 import { type Contact, haveOtherAddresses, type Introduction } from "../../voters/introduction.ts";
 import { isFoundedApart, isStranger } from "../../voters/rivals.ts";
-import { isSameList, unite } from "../../voters/roster.ts";
+import { isIndispensable, isSameList, unite, wishOf } from "../../voters/roster.ts";
 import type { HostRequest, Meeting, Roster, Voters } from "../../voters/vocabulary.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import { describeOtherSetting } from "../error.ts";
@@ -14,7 +14,7 @@ import type { Services } from "../services.ts";
 import { canonical, type Terms } from "../terms.ts";
 import { findVoting } from "../voting.ts";
 import { listMembers } from "./file.ts";
-import { describeFixedList, describeFoundedApart, describeOtherAddresses } from "./reports.ts";
+import { describeFixedList, describeFoundedApart, describeOtherAddresses, explainOldFiles } from "./reports.ts";
 
 /** What the reception reads of its process. */
 export interface Standing {
@@ -30,6 +30,11 @@ export class Reception {
   /** The token of the program that has last answered a call to each process. */
   readonly #reached = new Map<ProcessId, string | undefined>();
   readonly #stopTimers = new Map<ProcessId, () => void>();
+  /**
+   * The listed processes that were lately refused as strangers. Each is an *outsider* if it belongs to another cluster
+   * at the same addresses, and has this process neither in its list nor among its voters.
+   */
+  readonly #strangers = new Map<ProcessId, { readonly isOutsider: boolean }>();
 
   constructor(names: Names, services: Services, parts: Parts, look: () => Standing) {
     this.#names = names;
@@ -91,12 +96,17 @@ export class Reception {
       clock: epochAt(Date.now()),
     };
     const isApart = isFoundedApart(roster, identity);
-    if (isApart) warnOnce(describeFoundedApart(self, contact[0]));
+    const apart = isApart ? describeFoundedApart(self, contact[0], this.#nameLearner(meeting, contact[0])) : null;
+    if (apart !== null) warnOnce(apart);
     if (isStranger(roster, meeting)) {
-      reporter.lastRefusal = (isApart ? describeFoundedApart : describeOtherAddresses)(self, contact[0]).message;
+      reporter.lastRefusal = (apart ?? describeOtherAddresses(self, contact[0])).message;
+      const knowsSelf = members.includes(cluster.self) || terms.members.includes(cluster.self);
+      const isOutsider = isApart && !knowsSelf && !meeting.hasOtherAddresses;
+      if (cluster.processes.includes(other)) this.#strangers.set(other, { isOutsider });
       this.#reportStranger(meeting);
       return "another cluster";
     }
+    this.#strangers.delete(other);
     return cluster.processes.includes(other) || this.#note(contact) ? null : "stranger";
   }
 
@@ -122,12 +132,43 @@ export class Reception {
     return "other parameters";
   }
 
+  /**
+   * Why nobody leads, a line break, and the remedy, if the files of this process keep it out of the cluster in its list;
+   * otherwise `null`. The remedy gives up these files, so it needs three facts:
+   *
+   * - The process knows no leader. The caller only asks after some time without one.
+   * - Its list has no majority without the outsiders, so the cluster in its files cannot be the one in its list.
+   * - No stranger knows it. So it is no voter there, and nobody calls it: the clusters cannot be about to unite.
+   */
+  explainOldFiles(): string | null {
+    const { cluster } = this.#look();
+    const strangers = [...this.#strangers.keys()];
+    const areOutsiders = [...this.#strangers.values()].every(({ isOutsider }) => isOutsider);
+    if (strangers.length === 0 || !areOutsiders || !isIndispensable(wishOf(cluster), strangers)) return null;
+    return explainOldFiles(this.#names.of(cluster.self), this.#names.list(strangers));
+  }
+
+  /** The algorithm has stopped, and with it the timers that forget strangers. */
+  stop(): void {
+    this.#strangers.clear();
+  }
+
+  /** The name of this process or of the one that it meets, if only that one is a learner by its own options. */
+  #nameLearner({ process, wish }: Meeting, name: string): string | null {
+    const { cluster } = this.#look();
+    const isSelf = !wishOf(cluster).includes(cluster.self);
+    const isOther = !wish.includes(process);
+    if (isSelf === isOther) return null;
+    return isSelf ? this.#names.of(cluster.self) : name;
+  }
+
   /** A refused call is repeated. So a stranger that has had time for two further calls is gone. */
   #reportStranger(meeting: Meeting): void {
     const { ask, clock, network } = this.#parts;
     const { process } = meeting;
     const forget = (): void => {
       this.#stopTimers.delete(process);
+      this.#strangers.delete(process);
       ask({ type: "strangerGone", process } satisfies HostRequest);
     };
     this.#stopTimers.get(process)?.();

@@ -13,11 +13,24 @@ export function describeOverride(names: Names, silent: readonly ProcessId[]): Ho
   );
 }
 
-export function describeFoundedApart(self: string, other: string): HostError {
-  return new HostError(
-    "members",
-    `process ${self} has met a process ${other} of a cluster that was founded apart, so each may have a leader\nIf that is another installation, correct the address. Otherwise give all processes the same list: the clusters unite once they can call each other. If you stop one of them instead, restart the leader of the other, so that its epoch is the highest.`,
-  );
+/**
+ * A learner founds no cluster, so it has most likely found one in its files. Even so it must keep them for now: if the
+ * clusters unite, the voters in these files may replace those of the other cluster.
+ *
+ * @param learner - the one of the two that is a learner by its own options; `null` if both are, or neither
+ */
+export function describeFoundedApart(self: string, other: string, learner: string | null): HostError {
+  const what = `process ${self} has met a process ${other} of a cluster that was founded apart, so each may have a leader`;
+  const remedy =
+    learner === null
+      ? "Otherwise give all processes the same list: the clusters unite once they can call each other. If you stop one of them instead, restart the leader of the other, so that its epoch is the highest."
+      : `Otherwise the learner ${learner} probably has the files of an earlier cluster: a new process must start with an empty data directory. But keep it running with its files, unless it reports no-leader with other advice. If the clusters unite, the others may need its vote.`;
+  return new HostError("members", `${what}\nIf that is another installation, correct the address. ${remedy}`);
+}
+
+/** Why nobody leads if the files are from another cluster than that of these processes, a line break, and the remedy. */
+export function explainOldFiles(self: string, others: string): string {
+  return `its files are from another cluster than that of process ${others}, in which it has no vote\nIf ${self} is a new process of that cluster, stop it, and start it with an empty data directory. Keep the files of all other processes. If that is another installation, keep all files, and correct the addresses.`;
 }
 
 export function describeOtherAddresses(self: string, other: string): HostError {
