@@ -53,16 +53,17 @@ class Scene {
     return listen.mock.calls[0]![0];
   }
 
-  /** Lets a method throw at the first call that `isDue` accepts, and from then on for the same object. */
+  /** Lets a method throw the fault at the first call that `isDue` accepts, and then other errors for that object. */
   plant<Part extends object>(part: Part, name: keyof Part, isDue = (_self: Part, ..._given: unknown[]) => true): void {
     const methods = part as Record<string, (...given: unknown[]) => unknown>;
     const original = methods[name as string]!;
     const { fault } = this;
     let broken: unknown = null;
     vi.spyOn(methods, name as string).mockImplementation(function (this: Part, ...given) {
-      if (broken === null && isDue(this, ...given)) broken = this;
-      if (broken === this) throw fault;
-      return original.apply(this, given);
+      if (broken === this) throw new Error("a later error");
+      if (broken !== null || !isDue(this, ...given)) return original.apply(this, given);
+      broken = this;
+      throw fault;
     });
   }
 }
