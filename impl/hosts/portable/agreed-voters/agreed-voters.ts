@@ -7,6 +7,7 @@ import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { type Paced, pace } from "../../pacing.ts";
+import type { Objection } from "../../refused-messages.ts";
 import type { Surroundings } from "../../runner.ts";
 import { fromFixedMessage, toFixedMessage } from "../../voters/fixed.ts";
 import { isVotersMessage } from "../../voters/messages.ts";
@@ -105,6 +106,7 @@ export class AgreedVoters implements Membership {
 
   stop(): void {
     this.#settling.stop();
+    this.#reception.stop();
     this.#met.clear();
     this.#leastEpoch = 0;
   }
@@ -150,6 +152,14 @@ export class AgreedVoters implements Membership {
     return isRaftProductionMessage(this.cluster, content) ? { message: fromFixedMessage(content, voters) } : null;
   }
 
+  get objection(): Objection {
+    return {
+      code: "message",
+      reason: "the default algorithm has no such messages, so they are lost",
+      remedy: "If that process runs a changed algorithm, give all processes the same algorithm and isMessage.",
+    };
+  }
+
   allows(request: unknown): boolean {
     return requestsOfPrograms.includes(Object(request).type);
   }
@@ -161,6 +171,8 @@ export class AgreedVoters implements Membership {
   }
 
   explainWait(): string | null {
+    const oldFiles = this.#reception.explainOldFiles();
+    if (oldFiles !== null) return oldFiles;
     const { network, reporter } = this.#parts;
     const { connected } = network;
     const allAbstain =

@@ -8,6 +8,7 @@ import { findTraits } from "../../../algorithms/requirements.ts";
 import { restrictCandidacy } from "../../candidacy.ts";
 import { raised, startsFromDisk } from "../../first-epoch.ts";
 import { pace } from "../../pacing.ts";
+import type { Objection } from "../../refused-messages.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import { describeRepeatedEpochs } from "../error.ts";
 import type { Frame } from "../frames.ts";
@@ -17,7 +18,6 @@ import type { Checked } from "../options.ts";
 import { arrangeCluster } from "../order.ts";
 import type { News } from "../pulse.ts";
 import type { Terms } from "../terms.ts";
-import { runSoon } from "../time.ts";
 import { Admission } from "./admission.ts";
 import { Revival } from "./revival.ts";
 import { Skips } from "./skips.ts";
@@ -100,7 +100,7 @@ export class FixedList implements Membership {
   }
 
   judge(other: Other, terms: Terms | null): ConnectionRefusal | null {
-    const { gate, premises, reporter, warnOnce } = this.#parts;
+    const { gate, premises, reporter, runSoon, warnOnce } = this.#parts;
     if (terms === null) {
       // The first release does not say its epoch. To wait for that would leave the cluster without a leader.
       this.#revival.meet(other.id, 0);
@@ -124,6 +124,15 @@ export class FixedList implements Membership {
 
   read({ content }: Frame): { readonly message: unknown } | null {
     return this.#options.isMessage(this.cluster, content) ? { message: content } : null;
+  }
+
+  get objection(): Objection {
+    return {
+      code: "message",
+      reason: "isMessage returns false for them, so they are lost",
+      remedy:
+        "If you have changed the messages of the algorithm, change their test, too. Give every process an isMessage that accepts all that the others send.",
+    };
   }
 
   allows(): boolean {
