@@ -11,6 +11,7 @@ import { formatMetrics, Meter } from "../metrics.ts";
 import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
+import { demandBrowser, findLocks, reportUnhandled } from "./globals.ts";
 import { grantorId } from "./register.ts";
 import { Tab } from "./tab.ts";
 import { browserTime } from "./time.ts";
@@ -272,7 +273,7 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
       else if (!this.#isSlow) this.#complain(markPassing(error));
       this.#isSlow ||= isSlow;
     };
-    const locks = this.#options.locks && "locks" in navigator ? navigator.locks : null;
+    const locks = this.#options.locks ? findLocks() : null;
     const tell = ({ leader, epoch }: Leadership, self: ProcessId): void => {
       const withEpoch = epoch === undefined ? {} : { epoch };
       this.#leadership = { leader, ...withEpoch };
@@ -337,6 +338,7 @@ function explainVacancy(failure: string | null): string {
  *
  * @throws TypeError if the name is empty, or if an option has the wrong type
  * @throws RangeError if `tickMs` or `graceMs` is out of its range
+ * @throws HostError `no-browser` outside a page or a worker, such as during server-side rendering
  * @example
  * ```ts
  * import { createTabElector } from "interregnum/hosts/browser";
@@ -357,12 +359,13 @@ export function createTabElector(options: TabElectorOptions): TabElector {
   }
   const graceMistake = findGraceMistake(graceMs);
   if (graceMistake !== null) throw new RangeError(`createTabElector: ${graceMistake}`);
+  demandBrowser();
   // An error that `onError` throws must not reach the election.
   const onError = (error: unknown): void => {
     try {
-      (given.onError ?? reportError)(error);
+      (given.onError ?? reportUnhandled)(error);
     } catch (thrown) {
-      reportError(thrown);
+      reportUnhandled(thrown);
     }
   };
   const complain = given.onError ? onError : (error: unknown): void => console.error(error);
