@@ -1,7 +1,7 @@
 // Bundles the page of `interregnum explore` into dist/page, after everything else was compiled.
 // It needs no network, and works when it is opened from disk: there a browser loads no modules
-// and starts no worker from a file. So each script is a function, and the page starts its worker
-// from the text of these functions.
+// and starts no worker from a file. So each script of the worker is a function, and the page starts
+// the worker from the text of these functions.
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -51,6 +51,8 @@ const withoutProofs = {
 const tours = JSON.parse(readFileSync(join(source, "play/tours.json"), "utf8"));
 const toursOfMap = Object.fromEntries(Object.entries(tours).filter(([key]) => key.startsWith("map/")));
 
+const licences = "/* The licences of the packages in it: licences.txt */";
+
 /** The page itself. */
 const page = {
   ...script,
@@ -62,8 +64,18 @@ const page = {
     interregnumMap: JSON.stringify(mapOf(pinned, pinnedRecoveries)),
     interregnumTours: JSON.stringify(toursOfMap),
   },
-  banner: { js: "/* The licences of the packages in it: licences.txt */\nfunction interregnumPage(){" },
-  footer: { js: "}interregnumPage();" },
+  banner: { js: licences },
+};
+
+/** The worker, with the planner and its searches. It is loaded when the page first asks what can follow. */
+const checker = {
+  ...script,
+  entryPoints: ["checker.ts"],
+  outfile: join(target, "checker.js"),
+  metafile: true,
+  plugins: [withoutProofs],
+  banner: { js: `${licences}\nfunction interregnumChecker(){` },
+  footer: { js: "}" },
 };
 
 /** A reducer of the museum: the file that was changed, and those of its folder that import it. */
@@ -133,10 +145,12 @@ function shown(exhibit) {
 }
 
 mkdirSync(target, { recursive: true });
-const [{ metafile }] = await Promise.all([
+const [ofPage, ofChecker] = await Promise.all([
   build(page),
+  build(checker),
   build(museum),
   build({ ...shared, entryPoints: ["page.css"], outfile: join(target, "page.css") }),
 ]);
-writeFileSync(join(target, "licences.txt"), collectLicences(source, metafile));
+const inputs = { ...ofPage.metafile.inputs, ...ofChecker.metafile.inputs };
+writeFileSync(join(target, "licences.txt"), collectLicences(source, { inputs }));
 copyFileSync(join(source, "index.html"), join(target, "index.html"));

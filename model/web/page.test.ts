@@ -1,20 +1,23 @@
 // @module-tag long
 /** Tests the page in a real Chromium, as users do. With INTERREGNUM_RUNTIMES=all, a missing browser is a failure. */
-import { existsSync, readFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import axe from "axe-core";
 import { type Browser, type BrowserContextOptions, chromium as driver, type Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { chromium, chromiumOptions } from "../../impl/hosts/test/runtimes/runtimes.ts";
 import { isRecording } from "../catalogue/test/recording.ts";
 
 const built = fileURLToPath(new URL("../../dist/page/", import.meta.url));
+const firstFiles = ["index.html", "page.css", "page.js"];
 const isPassedOver = !existsSync(chromium) && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 const why = isPassedOver ? `: passed over, since there is no ${chromium}` : "";
 
-test("The files that load before the first click have less than 300 kB, compressed", () => {
-  const bytes = ["index.html", "page.css", "page.js"].map((name) => gzipSync(readFileSync(built + name)).length);
+test("The files that load before the first click have less than 300 kB, compressed", { tags: "gate" }, () => {
+  const bytes = firstFiles.map((name) => gzipSync(readFileSync(built + name)).length);
   expect(bytes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
 });
 
@@ -32,13 +35,13 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
   });
 
   /** Opens the page with reduced motion, so that a test need not wait for animations. */
-  async function opened(address = "", options: BrowserContextOptions = {}): Promise<Page> {
+  async function opened(address = "", options: BrowserContextOptions = {}, folder = built): Promise<Page> {
     const context = await browser.newContext({ reducedMotion: "reduce", ...options });
     const page = await context.newPage();
     page.setDefaultTimeout(120_000);
     page.on("pageerror", ({ message }) => problems.push(message));
     page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
-    await page.goto(pathToFileURL(`${built}index.html`).href + address);
+    await page.goto(pathToFileURL(join(folder, "index.html")).href + address);
     await page.getByRole("heading", { level: 1 }).waitFor({ state: "attached" });
     return page;
   }
@@ -58,6 +61,25 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await press(page, /^Process \d stopped/);
     await page.getByRole("dialog").getByRole("button", { name: "Restart", exact: true }).click();
     await says(page, /^Process \d leads\.$/);
+  });
+
+  test("The start page loads no other script", async () => {
+    const page = await opened();
+    await says(page, /^Process \d leads\.$/);
+    const scripts = await page.locator("script").evaluateAll((all) => all.map((one) => one.getAttribute("src")));
+    expect(scripts).toEqual(["page.js"]);
+  });
+
+  test("If the checker's script is missing, the page says so, and tries again for the next question", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "interregnum-page-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    for (const name of firstFiles) copyFileSync(built + name, join(copy, name));
+    const page = await opened("#bully/partition", {}, copy);
+    await says(page, "checker.js could not be loaded");
+    expect(problems.splice(0)).toEqual([expect.stringContaining("Failed to load")]);
+    copyFileSync(`${built}checker.js`, join(copy, "checker.js"));
+    await page.keyboard.press("1");
+    await says(page, /^Yes, in \d+ steps? from here/);
   });
 
   test("Watch works by keyboard; the checker answers for a moment, and Back returns to it", async () => {

@@ -50,7 +50,7 @@ describe("The page", () => {
       expect(page.body).toContain('<script src="page.js">');
       expect(page.headers["content-security-policy"]).toContain("default-src 'none'");
       expect(page.headers["cross-origin-resource-policy"]).toBe("same-origin");
-      for (const file of ["page.js", "page.css", "museum.js"]) {
+      for (const file of ["page.js", "page.css", "checker.js", "museum.js"]) {
         expect((await ask(new URL(file, address).href)).status, file).toBe(200);
       }
       expect((await ask(address, { headers: { host: `localhost:${port}` } })).status).toBe(200);

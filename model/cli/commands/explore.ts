@@ -86,6 +86,7 @@ function pageFiles(scripts: readonly string[]): ReadonlyMap<string, ServedFile> 
   });
   return new Map([
     ["/", withScripts(file("index.html", "text/html"), scripts)],
+    ["/checker.js", file("checker.js", "text/javascript")],
     ["/museum.js", file("museum.js", "text/javascript")],
     ["/licences.txt", file("licences.txt", "text/plain")],
     ["/page.js", file("page.js", "text/javascript")],

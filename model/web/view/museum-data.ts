@@ -2,6 +2,7 @@
 import type { DiffLine, Exhibit } from "../../museum/index.ts";
 import { addAlgorithms } from "../play/game.ts";
 import type { Recorded } from "../play/tour.ts";
+import { loadScript } from "./load-script.ts";
 import { renewWorker } from "./use-lookahead.ts";
 
 /** The parts of an exhibit that are shown. */
@@ -26,16 +27,9 @@ let loading: Promise<void> | undefined;
 
 /** Loads the museum once. */
 export function loadMuseum(): Promise<void> {
-  loading ??= new Promise((resolve, reject) => {
-    const script = document.createElement("script");
-    script.src = "museum.js";
-    script.onload = () => {
-      addAlgorithms();
-      renewWorker();
-      resolve();
-    };
-    script.onerror = () => reject(new Error("museum.js could not be loaded"));
-    document.head.append(script);
+  loading ??= loadScript("museum.js").then(() => {
+    addAlgorithms();
+    renewWorker();
   });
   return loading;
 }

@@ -4,9 +4,10 @@ import { codesOf } from "../play/address.ts";
 import { additions } from "../play/game.ts";
 import type { Question, Report, Topic } from "../play/lookahead.ts";
 import type { Run } from "../play/run.ts";
+import { loadScript } from "./load-script.ts";
 
-/** The function around the whole script: see `.scripts/page.js`. */
-declare const interregnumPage: () => void;
+/** The function around the script of the worker, once `checker.js` has loaded: see `.scripts/page.js`. */
+declare const interregnumChecker: () => void;
 
 /** The most states that are explored before the user asks for more. */
 export const firstLimit = 300_000;
@@ -27,9 +28,9 @@ let lastId = 0;
 const known = new Map<string, Report>();
 const mostKnown = 200;
 
-/** The script of the page and of everything that was loaded later. The functions keep their names. */
+/** The script of the checker, and those that add algorithms. The functions keep their names. */
 function workerScript(): string {
-  return `${additions().join("\n")}\n(${interregnumPage})();`;
+  return `${additions().join("\n")}\n(${interregnumChecker})();`;
 }
 
 /** Starts a new worker for the next question, so that it knows the scripts that were loaded since. */
@@ -60,7 +61,13 @@ export function useLookahead(
     if (isPaused || known.has(key)) return;
     const kind = about === "runs" ? "runs" : "steps";
     let isAsked = false;
-    const pause = setTimeout(() => {
+    let isWanted = true;
+    const fail = ({ message: problem }: Error): void => {
+      const report: Report = { id: 0, states: 0, depth: 0, found: [], end: "limit", bounds: {}, problem };
+      if (isWanted) setState({ key, report });
+    };
+    const ask = (): void => {
+      if (!isWanted) return;
       const question: Question = { id: ++lastId, setting, codes, maxStates, about, claim };
       isAsked = true;
       workers[kind] ??= new Worker(URL.createObjectURL(new Blob([workerScript()], { type: "text/javascript" })));
@@ -72,8 +79,10 @@ export function useLookahead(
         setState({ key, report });
       };
       worker.postMessage(question);
-    }, pauseMs);
+    };
+    const pause = setTimeout(() => loadScript("checker.js").then(ask, fail), pauseMs);
     return () => {
+      isWanted = false;
       clearTimeout(pause);
       // Nobody waits for the answer any more.
       if (isAsked && !known.has(key)) workers[kind]?.postMessage(null);
