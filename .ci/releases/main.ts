@@ -4,7 +4,7 @@
  */
 import { describe } from "node:test";
 
-const all = ["programs", "manuals", "reducers", "memory", "jobs", "operations", "processes", "stores"];
+const all = ["programs", "manuals", "reducers", "memory", "runners", "jobs", "operations", "processes", "stores"];
 const wanted = process.argv.slice(2);
 const unknown = wanted.find((name) => !all.includes(name));
 if (unknown !== undefined) throw new Error(`There is no comparison “${unknown}”. Choose among: ${all.join(", ")}.`);

@@ -111,7 +111,8 @@ const allowed: Readonly<Record<string, RegExp>> = {
     /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
   "interregnum/hosts/portable":
     /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
-  "interregnum/hosts/runner": /^spec\/|^impl\/hosts\/(runner\/)?[^/]+$|^impl\/algorithms\/check-cluster\./,
+  "interregnum/hosts/runner":
+    /^spec\/|^impl\/hosts\/(runner\/)?[^/]+$|^impl\/algorithms\/(check-cluster|requirements)\./,
   "interregnum/hosts/store":
     /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/[^/]+$|^node_modules\/(croner|ts-pattern)\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,

@@ -60,6 +60,11 @@ function checkWords(protocol: string, field: string, given: unknown, known: read
   );
 }
 
+/** Whether processes with different ticks could have two leaders. To an algorithm, a shorter tick is a fast clock. */
+export function reliesOnTime({ needs }: HostRequirements): boolean {
+  return needs.includes("answers in time") || needs.includes("equal ticks");
+}
+
 const limits: Readonly<Record<Capability, string>> = {
   failover: "elects no other leader after a process has stopped",
   "rising epochs": "has no rising epochs, so your data cannot refuse the writes of an earlier leader",

@@ -5,6 +5,7 @@
  * |---|---|
  * | `seventh-jobs.json` | What the job below gave to a store, with another name for the machine. Its first attempt died, and the second threw at 03:00:06. |
  * | `seventh-runner.json` | `storage` and `texts`: what runner 2 saved and received while it elected runner 1. `hosted`: a candidate that got a request for its vote during a write. |
+ * | `seventh-ring-runner.json` | The same `storage` and `texts` for a token ring with the list `[2, 1]`. They name no order. |
  * | `seventh-logs` | web-0 led alone, restarted with a list of three, met a rival cluster, and led again after that had stopped. |
  * | `failing-link.trace.json` | `check bully --crisis failing-link --claim at-most-one-leads --trace json --trace-out FILE`. `stored.test.ts` replays it. |
  * | `failing-link.checkpoint` | `check` with `--max-states 300`. `stored.test.ts` has the other options, and resumes it. |
@@ -18,6 +19,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { raft } from "../../../impl/algorithms/raft/index.ts";
+import { tokenRing } from "../../../impl/algorithms/token-ring/index.ts";
 import { createRunner, feed } from "../../../impl/hosts/runner/index.ts";
 import { readLastRun, runDue } from "../../../impl/hosts/store/index.ts";
 import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
@@ -89,6 +91,29 @@ test("A runner starts with the term and the vote in its storage", async () => {
 
 test("A runner votes for the sender of the stored texts, and follows it", async () => {
   expect(await runSecond(null, runners.texts)).toMatchObject({ leadership: { leader: 1 }, durable: { votedFor: 1 } });
+});
+
+test("A runner whose storage names no order waits, and then follows a sender whose texts name none", async () => {
+  const { storage, texts } = JSON.parse(readFileSync(join(released, "seventh-ring-runner.json"), "utf8"));
+  const { incarnation } = JSON.parse(storage.split("\n")[0]);
+  const reported: Leadership[] = [];
+  const runner = createRunner({
+    protocol: tokenRing,
+    cluster: { self: 2, processes: [2, 1] },
+    send() {},
+    storage: { load: () => storage, save() {} },
+    onLeader: (leadership) => reported.push(leadership),
+    clock: { now: () => incarnation, wait: () => () => {} },
+  });
+  onTestFinished(() => runner.stop());
+  await Promise.resolve();
+  expect(reported).toEqual([]);
+  // The texts were sent to the start that wrote the storage, and this is the next one.
+  for (const text of texts) runner.receive(text.replace(`"toIncarnation":${incarnation}`, '"toIncarnation":null'));
+  expect(reported).toEqual([
+    { leader: null, epoch: 1 },
+    { leader: 1, epoch: 1 },
+  ]);
 });
 
 test("A process that was stored during a write sends what it held, and answers what waited", () => {

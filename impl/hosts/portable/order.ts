@@ -7,10 +7,11 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Requirements } from "../needs.ts";
+import { needsOneOrder } from "../one-order.ts";
 
 /** Whether two processes could list these processes differently, and then disagree about their parts. */
-export function dependsOnOrder({ needs }: Requirements, processes: readonly ProcessId[]): boolean {
-  return needs.includes("one order") && processes.filter((process) => process >= 2 ** 32 - 1).length > 1;
+export function dependsOnOrder(requirements: Requirements, processes: readonly ProcessId[]): boolean {
+  return needsOneOrder(requirements) && processes.filter((process) => process >= 2 ** 32 - 1).length > 1;
 }
 
 /** The cluster in the order of the model, if it has its own, such as that of a ring. */

@@ -1,5 +1,6 @@
 /** The terms: the part of the configuration that must be the same in all processes of an election. */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { compareOrders } from "../one-order.ts";
 import { type Introduction, isIntroduction } from "../voters/introduction.ts";
 
 /** The terms that two processes exchange before any messages. */
@@ -59,9 +60,7 @@ function isList(value: unknown): value is readonly ProcessId[] {
 export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | "other order" | null {
   if (canonical(ours.parameters) !== canonical(theirs.parameters)) return "other parameters";
   if (canonical(ours.members) !== canonical(theirs.members)) return "other members";
-  // Earlier releases do not send their order.
-  const areKnown = ours.order !== undefined && theirs.order !== undefined;
-  return areKnown && canonical(ours.order) !== canonical(theirs.order) ? "other order" : null;
+  return compareOrders(ours.order, theirs.order) === "other" ? "other order" : null;
 }
 
 /** JSON with sorted keys, so that equal values have the same text. */

@@ -3,7 +3,7 @@
  * a shorter tick is a fast clock, so this depends on whether its safety relies on time.
  */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { Requirements } from "../needs.ts";
+import { type Requirements, reliesOnTime } from "../needs.ts";
 import type { Other } from "./connection.ts";
 import { HostError } from "./error.ts";
 import type { Names } from "./names.ts";
@@ -16,9 +16,9 @@ const firstDefaultMs = 50;
  * What processes with different ticks do. They work together, or they refuse each other. If each side
  * could then elect a leader, one of them also withdraws. That includes the protocols of users.
  */
-export function chooseTickPolicy({ needs }: Requirements): "together" | "refuse" | "withdraw" {
-  if (needs.includes("answers in time")) return "withdraw";
-  return needs.includes("equal ticks") ? "refuse" : "together";
+export function chooseTickPolicy(requirements: Requirements): "together" | "refuse" | "withdraw" {
+  if (!reliesOnTime(requirements)) return "together";
+  return requirements.needs.includes("answers in time") ? "withdraw" : "refuse";
 }
 
 /** How often a process sends a sign of life. With a shorter beat, a busy program would look like one that has ended. */

@@ -26,6 +26,9 @@ export interface Runner<V extends Vocabulary = Vocabulary> {
  * The runner handles one event at a time, writes before it sends, and drops messages from before a restart. It returns
  * at once, and starts when the storage has loaded. Messages and requests wait until then.
  *
+ * If the protocol needs one order, the runner ignores a process with another list, and warns. At its first start, it
+ * also waits until a majority has the same list.
+ *
  * @throws {@link HostError} with the code `option` if an option is wrong, and a RangeError if the algorithm cannot work
  * with the cluster
  *

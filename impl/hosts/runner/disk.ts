@@ -1,4 +1,5 @@
 /** The storage of one runner: what it holds, and how its failures are reported. */
+import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
 import { formatKept, type Owner, parseKept } from "../stored-text.ts";
 import { warn } from "../warnings.ts";
@@ -8,7 +9,12 @@ import type { Settings } from "./options.ts";
 export interface Stored {
   /** The incarnation that wrote it. */
   readonly incarnation: number;
-  readonly durable: unknown;
+  /** Absent if the process has only waited so far. */
+  readonly durable?: unknown;
+  /** The list with which the process took part last, if its protocol needs one order. 0.5.0 stores none. */
+  readonly order?: readonly ProcessId[];
+  /** Present if the process has to meet a majority before it takes part again. */
+  readonly isWaiting?: true;
 }
 
 /** A call that takes longer gives a warning. It is not given up: a write that ends later could overwrite a newer vote. */

@@ -4,7 +4,7 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 
 const format = 1;
 
-/** A message with its address. Without a message it is a greeting, which only tells the sender's incarnation. */
+/** A message with its address. Without a message it is a greeting, which only describes the sender. */
 export interface Letter {
   readonly protocol: string;
   readonly from: ProcessId;
@@ -12,6 +12,10 @@ export interface Letter {
   readonly to: ProcessId;
   /** The latest incarnation of the receiver that the sender knows; `null` if it knows none. */
   readonly toIncarnation: number | null;
+  /** The list of the sender, if its protocol needs one order. 0.5.0 neither sends nor reads it. */
+  readonly order?: readonly ProcessId[];
+  /** The tick of the sender, if its protocol relies on time. 0.5.0 neither sends nor reads it. */
+  readonly tickMs?: number;
   readonly message?: unknown;
 }
 
@@ -25,10 +29,15 @@ export function parseLetter(text: unknown): Letter | null {
     const { runner, ...letter } = fromJson(JSON.parse(String(text))) as Letter & { readonly runner: unknown };
     const hasNames = [letter.protocol, letter.from, letter.to].every(isName);
     const hasReceiver = letter.toIncarnation === null || Number.isSafeInteger(letter.toIncarnation);
-    return runner === format && hasNames && hasReceiver && Number.isSafeInteger(letter.incarnation) ? letter : null;
+    const isAddressed = hasNames && hasReceiver && Number.isSafeInteger(letter.incarnation);
+    return runner === format && isAddressed && hasValidTerms(letter) ? letter : null;
   } catch {
     return null;
   }
+}
+
+function hasValidTerms({ order = [], tickMs = 1 }: Letter): boolean {
+  return Array.isArray(order) && order.every(isName) && typeof tickMs === "number";
 }
 
 function isName(value: unknown): boolean {

@@ -4,6 +4,7 @@ import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts
 import { mostWaitMs } from "../clock.ts";
 import { HostError } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
+import { findRequirements, type Requirements } from "../needs.ts";
 import { mostTicks } from "../runner.ts";
 import { warn } from "../warnings.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
@@ -57,6 +58,7 @@ export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
 /** The options with their defaults. */
 export interface Settings extends Omit<RunnerOptions, "cluster"> {
   readonly cluster: Cluster;
+  readonly requirements: Requirements;
   readonly tickMs: number;
   readonly clock: RunnerClock;
   readonly random: () => number;
@@ -96,7 +98,8 @@ export function readSettings(given: RunnerOptions): Settings {
       new HostError("algorithm", `${what}\nIf you need a fencing token, use Raft or hosts/portable.`),
     );
   }
-  return { ...options, protocol, cluster, tickMs, clock, random };
+  const requirements = findRequirements({ protocol }, cluster);
+  return { ...options, protocol, cluster, requirements, tickMs, clock, random };
 }
 
 function demandFunctions(place: string, owner: unknown, functions: readonly string[]): void {

@@ -4,13 +4,15 @@ import type { ProcessId, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
 import { HostError, markFatal } from "../error.ts";
 import { drawnTicks, Runner } from "../runner.ts";
 import { warn } from "../warnings.ts";
+import { Admission } from "./admission.ts";
 import { Disk, type Stored } from "./disk.ts";
 import { describeMistake } from "./given.ts";
 import type { Letter } from "./letters.ts";
 import type { Settings } from "./options.ts";
 import { Post } from "./post.ts";
+import { WaitingRoom } from "./waiting-room.ts";
 
-/** While this many events wait for the storage, further messages are lost. */
+/** While this many events wait for the storage or for other processes, further messages are lost. */
 const mostWaiting = 10_000;
 
 /** One process, from its start to its stop. */
@@ -18,7 +20,13 @@ export class RunningProcess {
   readonly #settings: Settings;
   readonly #disk: Disk;
   readonly #post: Post;
-  readonly #runner: Runner<Vocabulary>;
+  readonly #admission: Admission;
+  /** The algorithm; `null` while the storage loads, and while the process waits for others. */
+  #runner: Runner<Vocabulary> | null = null;
+  /** `null` unless the process waits for others with its list: see `admission.ts`. */
+  #waitingRoom: WaitingRoom | null = null;
+  /** The value in the storage; `undefined` if the algorithm has never run. */
+  #durable: unknown;
   /** What has happened and is not handled yet. The interpreter has such a queue too, but only once it has booted. */
   readonly #actions: (() => void)[] = [];
   /** Requests come last. If each of many takes a write, the heartbeats behind them would be late. */
@@ -37,16 +45,9 @@ export class RunningProcess {
     this.#settings = settings;
     this.#disk = new Disk(settings);
     this.#post = new Post(settings);
-    this.#runner = new Runner(settings.protocol, settings.cluster, {
-      write: (durable, done) => this.#write(durable, done),
-      send: (to, incarnation, message) => this.#send(to, incarnation, message),
-      arm: (_timer, ticks, ring) => this.#arm(ticks, ring),
-      tell: (_before, after) => void this.#tell(after),
-      refuse: (from) => this.#greet(from),
-      note() {},
-    });
+    this.#admission = new Admission(settings);
     // It starts a moment later, so that the caller's functions can already use what `createRunner` returns.
-    this.#after(Promise.resolve(), () => this.#after(this.#disk.load(), (stored) => this.#boot(stored)));
+    this.#after(Promise.resolve(), () => this.#after(this.#disk.load(), (stored) => this.#begin(stored)));
   }
 
   receive(text: unknown): void {
@@ -57,7 +58,7 @@ export class RunningProcess {
 
   request(request: unknown): void {
     if (this.#isStopped) throw new HostError("closed", "the runner has stopped\nCreate a new one for this request.");
-    this.#requests.push(() => this.#runner.feed({ type: "ask", request }));
+    this.#requests.push(() => this.#runner?.feed({ type: "ask", request }));
     this.#work();
   }
 
@@ -69,25 +70,89 @@ export class RunningProcess {
 
   async #stop(): Promise<void> {
     this.#isStopped = true;
-    this.#runner.stop();
-    if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
+    this.#waitingRoom?.close();
+    this.#stopAlgorithm();
     // If `save` itself has called this, its promise is not known yet.
     await Promise.resolve();
     await this.#pending;
   }
 
-  #boot(stored: Stored | null): void {
+  #stopAlgorithm(): void {
+    this.#runner?.stop();
+    this.#runner = null;
+    if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
+  }
+
+  #begin(stored: Stored | null): void {
+    const { protocol, cluster } = this.#settings;
+    this.#durable = stored?.durable;
+    this.#admission.restore(stored);
+    if (protocol.leadership(cluster, protocol.init(cluster)).epoch !== undefined) this.#admission.noteEpoch();
+    this.#reincarnate(stored?.incarnation ?? 0);
+    if (this.#admission.mayTakePart) this.#startAlgorithm();
+    else this.#wait();
+  }
+
+  #reincarnate(last: number): void {
     // With the time, the others also accept a process that has lost its storage.
     const nowMs = Math.floor(this.#settings.clock.now());
     if (!Number.isSafeInteger(nowMs))
       throw describeMistake("createRunner", `clock.now() is ${nowMs}\nReturn milliseconds.`);
-    this.#incarnation = Math.max(nowMs, (stored?.incarnation ?? 0) + 1);
-    this.#runner.boot(this.#incarnation, stored?.durable);
+    this.#incarnation = Math.max(nowMs, last + 1);
+    this.#hasGreeted = false;
+  }
+
+  #startAlgorithm(): void {
+    const early = this.#waitingRoom?.close() ?? [];
+    this.#waitingRoom = null;
+    this.#admission.noteStart();
+    const runner = new Runner(this.#settings.protocol, this.#settings.cluster, {
+      write: (durable, done) => this.#write(durable, done),
+      send: (to, incarnation, message) => this.#send(to, incarnation, message),
+      arm: (_timer, ticks, ring) => this.#arm(ticks, ring),
+      tell: (_before, after) => this.#review(after),
+      refuse: (from) => this.#greet(from),
+      note() {},
+    });
+    this.#runner = runner;
+    const meetings = [...this.#admission.met].map(
+      ([other, incarnation]) =>
+        () =>
+          runner.feed({ type: "meeting", with: other, incarnation }),
+    );
+    this.#actions.unshift(...meetings, ...early.map((letter) => () => this.#deliver(letter)));
+    runner.boot(this.#incarnation, this.#durable);
+  }
+
+  /** To the others, this is a crash and a restart. */
+  #withdraw(): void {
+    this.#stopAlgorithm();
+    this.#actions.unshift(() => {
+      this.#reincarnate(this.#incarnation);
+      this.#wait();
+    });
+  }
+
+  /** The greetings name the incarnation, so it has to be stored first. */
+  #wait(): void {
+    this.#admission.noteWait();
+    this.#waitingRoom = new WaitingRoom(this.#settings, {
+      afterTick: (then) => this.#setTimer(1, then),
+      listMissing: () => this.#admission.missing,
+      greet: (other) => this.#greet(other),
+    });
+    this.#write(this.#durable, () => {});
   }
 
   #write(durable: unknown, done: () => void): void {
-    this.#after(this.#disk.save({ incarnation: this.#incarnation, durable }), () => {
+    const stored = {
+      incarnation: this.#incarnation,
+      ...(durable !== undefined && { durable }),
+      ...this.#admission.kept,
+    };
+    this.#after(this.#disk.save(stored), () => {
       if (this.#isStopped) return;
+      this.#durable = durable;
       this.#after(this.#disk.readBack(), () => {
         if (!this.#hasGreeted) this.#greetAll();
         done();
@@ -104,23 +169,44 @@ export class RunningProcess {
   /** Tells another process the incarnation of this one. Until it knows that, this one refuses its messages. */
   #greet(to: ProcessId): void {
     if (this.#isStopped) return;
-    this.#post.send({ incarnation: this.#incarnation, to, toIncarnation: this.#runner.hosted?.known[to] ?? null });
+    const known = this.#runner === null ? this.#admission.met.get(to) : this.#runner.hosted?.known[to];
+    const toIncarnation = known ?? null;
+    this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms });
   }
 
   #send(to: ProcessId, toIncarnation: number | null, message: unknown): void {
     const incarnation = this.#incarnation;
-    if (to !== this.#settings.cluster.self) this.#post.send({ incarnation, to, toIncarnation, message });
-    else this.#enqueue(() => this.#runner.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));
+    const runner = this.#runner;
+    if (to !== this.#settings.cluster.self)
+      this.#post.send({ incarnation, to, toIncarnation, ...this.#admission.terms, message });
+    else this.#enqueue(() => runner?.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));
   }
 
-  #take({ from, incarnation, toIncarnation, message }: Letter): void {
+  #take(letter: Letter): void {
+    const { from, incarnation, toIncarnation, message } = letter;
     if (toIncarnation !== null && toIncarnation > this.#incarnation) throw this.#describeSuccessor(from);
-    if (message !== undefined) {
-      this.#runner.feed({ type: "arrival", from, incarnation, to: toIncarnation, message });
-      return;
+    const isAccepted = this.#admission.judge(letter) && message !== undefined;
+    // `onWarning` may have stopped the runner.
+    if (this.#isStopped) return;
+    if (isAccepted) this.#deliver(letter);
+    else {
+      this.#runner?.feed({ type: "meeting", with: from, incarnation });
+      if (toIncarnation !== this.#incarnation) this.#greet(from);
     }
-    this.#runner.feed({ type: "meeting", with: from, incarnation });
-    if (toIncarnation !== this.#incarnation) this.#greet(from);
+    this.#actions.unshift(() => this.#startOrWithdraw());
+  }
+
+  #deliver(letter: Letter): void {
+    const { from, incarnation, toIncarnation, message } = letter;
+    if (this.#waitingRoom === null)
+      this.#runner?.feed({ type: "arrival", from, incarnation, to: toIncarnation, message });
+    else if (this.#waitingRoom.size < mostWaiting) this.#waitingRoom.keep(letter);
+  }
+
+  #startOrWithdraw(): void {
+    const { mayTakePart } = this.#admission;
+    if (mayTakePart && this.#waitingRoom !== null) this.#startAlgorithm();
+    else if (!mayTakePart && this.#runner !== null) this.#withdraw();
   }
 
   /** The other process will refuse every message of this one. */
@@ -132,13 +218,25 @@ export class RunningProcess {
   }
 
   #arm(ticks: Ticks, ring: () => void): () => void {
-    const { clock, random, tickMs } = this.#settings;
+    const { random } = this.#settings;
     const chance = random();
     if (!(chance >= 0 && chance <= 1))
       throw describeMistake("createRunner", `random() is ${chance}\nReturn a number from 0 to 1.`);
-    const cancel = clock.wait(drawnTicks(ticks, chance) * tickMs, () => this.#enqueue(ring));
+    return this.#setTimer(drawnTicks(ticks, chance), ring);
+  }
+
+  #setTimer(ticks: number, ring: () => void): () => void {
+    const { clock, tickMs } = this.#settings;
+    const cancel = clock.wait(ticks * tickMs, () => this.#enqueue(ring));
     if (typeof cancel === "function") return cancel;
     throw describeMistake("createRunner", "clock.wait returns no function\nReturn a function that cancels the call.");
+  }
+
+  /** A process that has started without a majority must not report the first epoch of its protocol. */
+  #review(leadership: Leadership): void {
+    if (leadership.epoch !== undefined) this.#admission.noteEpoch();
+    if (this.#admission.mayTakePart) void this.#tell(leadership);
+    else this.#withdraw();
   }
 
   /** A leader whose work has failed must not keep the lead. The election does not wait for an async `onLeader`. */
@@ -184,7 +282,7 @@ export class RunningProcess {
 
   #takeAction(): (() => void) | undefined {
     if (this.#isStopped || this.#pending !== null) return undefined;
-    return this.#actions.shift() ?? this.#requests.shift();
+    return this.#actions.shift() ?? (this.#runner === null ? undefined : this.#requests.shift());
   }
 
   /** `onError` may create the next runner, so it is called once, and only when the storage is free. */

@@ -6,6 +6,7 @@
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import { epochAt } from "../../first-epoch.ts";
 import type { Requirements } from "../../needs.ts";
+import { Agreement, describeOtherOrder } from "../../one-order.ts";
 import type { Other } from "../connection.ts";
 import { describeOtherSetting, HostError } from "../error.ts";
 import type { Kept } from "../kept.ts";
@@ -38,7 +39,7 @@ export class Admission {
   #change: Change | null = null;
   #shrink: Shrink | null = null;
   /** At the first start, the wait for a majority with the same order. */
-  #agreement: Change | null = null;
+  #agreement: Agreement | null = null;
 
   constructor(
     self: ProcessId,
@@ -79,7 +80,7 @@ export class Admission {
 
   /** Whether this process has to hear from more processes before it takes part. */
   get mustWait(): boolean {
-    return (this.#change ?? this.#agreement)?.isSafe === false;
+    return (this.#change?.isSafe ?? this.#agreement?.isReached) === false;
   }
 
   /** Why this process takes no part yet, a line break, and the remedy; `null` unless it waits for a change. */
@@ -118,7 +119,7 @@ export class Admission {
     this.#agreement = null;
     if (!dependsOnOrder(this.#requirements, wanted) || !mayHaveEpochs || stays) return;
     // Some algorithms let a process lead before it has heard of any other.
-    if (kept === null) this.#agreement = Change.ofOrder(self, wanted);
+    if (kept === null) this.#agreement = new Agreement(self, wanted);
     else if (
       kept.order !== undefined &&
       kept.members?.join() === wanted.join() &&
@@ -154,7 +155,7 @@ export class Admission {
     if (refusal === null) {
       this.#isKnown = true;
       this.#change?.heard(other.id, theirs.epoch);
-      this.#agreement?.heard(other.id, null);
+      this.#agreement?.hear(other.id, "same");
       return { refusal, error: null };
     }
     if (refusal === "other order") return { refusal, error: this.#describeOrders(other.id, theirs.order ?? []) };
@@ -199,11 +200,8 @@ export class Admission {
   }
 
   #describeOrders(other: ProcessId, theirs: readonly ProcessId[]): HostError {
-    const [here, there] = [this.#order, theirs].map((list) => list.map((each) => this.#names.of(each)).join(", "));
-    return new HostError(
-      "order",
-      `process ${this.#names.of(this.#self)} lists the processes in another order than process ${this.#names.of(other)}: ${here} here; ${there} there\nThey do not talk to each other, since the algorithm gives each process its part by its place. Write processes in the same order everywhere.`,
-    );
+    const name = (process: ProcessId): string => this.#names.of(process);
+    return describeOtherOrder(name(this.#self), this.#order.map(name), name(other), theirs.map(name));
   }
 }
 

@@ -94,8 +94,10 @@ test("Raft seldom splits its votes after a crash", async () => {
 });
 
 test("The primary of Viewstamped Replication leads at its first start only, so that start is written", async () => {
-  const { start, stop, listLeaders } = deploy("viewstamped");
+  const { start, stop, pass, listLeaders } = deploy("viewstamped");
   await start(1);
+  await start(2);
+  pass(0.1);
   expect(listLeaders()).toEqual([1]);
   await stop(1);
   await start(1);

@@ -1,0 +1,68 @@
+/** Runners of a release and of today share an election, and take over each other's storage. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type * as Runner from "../../impl/hosts/runner/index.ts";
+import { Runners } from "../../impl/hosts/test/runners.ts";
+import { registry } from "../../model/catalogue/registry.ts";
+import { importEntry } from "./packages.ts";
+import { listReleasesFrom } from "./table.ts";
+
+const all = [3, 1, 2];
+const { createRunner: today } = await importEntry<typeof Runner>("today", "hosts/runner");
+
+for (const release of listReleasesFrom("seventh")) {
+  const { createRunner: released } = await importEntry<typeof Runner>(release, "hosts/runner");
+
+  for (const [name, { model }] of Object.entries(registry)) {
+    const { protocol } = model;
+    const { lacks } = protocol.hostRequirements!({ self: 1, processes: all, parameters: model.parameters });
+
+    test(`${name} elects among runners of today and of the ${release} release`, async () => {
+      for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
+        const runners = new Runners(protocol);
+        for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
+        runners.pass(45);
+        assert.equal(runners.leaders.length, 1, `upgraded: ${upgraded}`);
+        const complaints = runners.warnings.filter(({ code }) => code !== "algorithm");
+        assert.deepEqual(complaints, []);
+      }
+    });
+
+    if (lacks.includes("failover")) continue;
+
+    test(`Runners of ${name} are upgraded from the ${release} release one by one, and rolled back`, async () => {
+      const runners = new Runners(protocol);
+      for (const self of all) await runners.start(self, all, {}, released);
+      runners.pass(30);
+      for (const create of [today, released]) {
+        for (const self of all) {
+          await runners.start(self, all, {}, create);
+          runners.pass(60);
+          assert.equal(runners.leaders.length, 1);
+        }
+      }
+    });
+  }
+
+  test(`The ${release} release starts with the storage of a runner that has only waited`, async () => {
+    const runners = new Runners(registry["token-ring"]!.model.protocol);
+    await runners.start(3, all, {}, today);
+    await runners.start(3, all, {}, released);
+    runners.pass(30);
+    assert.deepEqual(runners.leaders, [3]);
+  });
+
+  test(`An upgrade from the ${release} release does not split a ring with [self, ...peers]`, async () => {
+    const runners = new Runners(registry["token-ring"]!.model.protocol);
+    const putFirst = (self: number): number[] => [self, ...all.filter((other) => other !== self)];
+    for (const self of all) await runners.start(self, putFirst(self), {}, released);
+    const counts: number[] = [];
+    for (const self of all) {
+      await runners.start(self, putFirst(self), {}, today);
+      runners.pass(60);
+      counts.push(runners.leaders.length);
+    }
+    // Once two runners compare their lists, only the last one of the release can lead.
+    assert.deepEqual(counts.slice(1), [1, 0]);
+  });
+}

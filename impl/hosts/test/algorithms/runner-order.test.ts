@@ -1,0 +1,249 @@
+/** Runners whose lists differ. */
+import { setImmediate as settle } from "node:timers/promises";
+import { describe, expect, test, vi } from "vitest";
+import { registry } from "../../../../model/catalogue/registry.ts";
+import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
+import { chances } from "../../memory/agenda.ts";
+import { formatLetter, parseLetter } from "../../runner/letters.ts";
+import { Runners } from "../runners.ts";
+import { requirementsByName } from "./requirements.ts";
+
+const all = [1, 2, 3];
+const putFirst = (self: number): number[] => [self, ...all.filter((other) => other !== self)];
+const deploy = (name: string): Runners => new Runners(registry[name]!.model.protocol);
+
+async function startRing(): Promise<Runners> {
+  const runners = deploy("token-ring");
+  for (const self of all) await runners.start(self, all);
+  runners.pass(10);
+  expect(runners.leaders).toEqual([2]);
+  return runners;
+}
+
+describe.each(Object.keys(registry))("%s", (name) => {
+  const { needs, lacks } = requirementsByName[name]!;
+
+  if (!needs.includes("one order")) {
+    test("elects with [self, ...peers]", async () => {
+      const runners = deploy(name);
+      for (const self of all) await runners.start(self, putFirst(self));
+      runners.pass(30);
+      expect([runners.leaders.length, runners.listWarnings("order")]).toEqual([1, []]);
+    });
+    return;
+  }
+
+  test.each([false, true])("has no leader with [self, ...peers]; in a partition: %s", async (isCut) => {
+    const runners = deploy(name);
+    runners.loses = () => isCut;
+    for (const self of all) await runners.start(self, putFirst(self));
+    runners.pass(45);
+    expect(runners.reigns).toEqual([]);
+    expect([runners.listWarnings("order").length, runners.listWarnings("no-leader").length]).toEqual([
+      isCut ? 0 : 6,
+      3,
+    ]);
+
+    runners.loses = () => false;
+    for (const self of all) await runners.start(self, all);
+    runners.pass(30);
+    expect(runners.leaders).toHaveLength(1);
+  });
+
+  if (lacks.includes("failover")) return;
+
+  test("elects among the majority that has one order", async () => {
+    const runners = deploy(name);
+    for (const self of [3, 2, 1]) await runners.start(self, self === 3 ? putFirst(3) : all);
+    runners.pass(60);
+    expect(runners.leaders).toHaveLength(1);
+    expect([runners.findLeaderOf(3), runners.reigns.filter(({ leader }) => leader === 3)]).toEqual([null, []]);
+  });
+});
+
+test("The warnings name both lists, and the processes that are missing", async () => {
+  const runners = deploy("token-ring");
+  await runners.start(1, all);
+  await runners.start(2, [2, 1, 3]);
+  await runners.start(3, [1, 2, 3, 4]);
+  runners.pass(100);
+  const ofFirst = runners.warnings.filter(({ message }) => message.startsWith("process 1 "));
+  expect(ofFirst.map(({ code, message }) => `${code}: ${message.split("\n")[0]}`)).toEqual([
+    "order: process 1 lists the processes in another order than process 2: 1, 2, 3 here; 2, 1, 3 there",
+    "members: process 1 lists other processes than process 3: 1, 2, 3 here; 1, 2, 3, 4 there",
+    "no-leader: process 1 takes no part until more processes have its list: 1, 2, 3",
+  ]);
+  expect(ofFirst[2]!.message).toContain("Start process 2, 3 with this list");
+});
+
+test("Lost greetings are repeated", async () => {
+  const runners = deploy("token-ring");
+  runners.loses = () => true;
+  for (const self of all) await runners.start(self, [3, 1, 2]);
+  runners.pass(5);
+  runners.loses = () => false;
+  runners.pass(10);
+  expect([runners.leaders, runners.warnings]).toEqual([[1], []]);
+});
+
+test("A process that has only waited still waits after a restart, and one that has taken part does not", async () => {
+  const waited = deploy("token-ring");
+  await waited.start(1, all);
+  await waited.start(1, all);
+  waited.pass(30);
+  expect(waited.reigns).toEqual([]);
+
+  const runners = await startRing();
+  for (const self of all) await runners.stop(self);
+  await runners.start(1, all);
+  runners.pass(30);
+  expect(runners.leaders).toEqual([1]);
+});
+
+test("A new order waits for a leader of the old order that it cannot reach", async () => {
+  const runners = await startRing();
+  runners.loses = (from, to) => from === 2 || to === 2;
+  for (const self of [1, 3, 1]) await runners.start(self, [3, 2, 1]);
+  runners.pass(30);
+  expect(runners.leaders).toEqual([2]);
+  runners.loses = () => false;
+  await runners.start(2, [3, 2, 1]);
+  runners.pass(30);
+  expect(runners.leaders).toHaveLength(1);
+});
+
+test("A shorter list does not wait for the process that it has removed", async () => {
+  const runners = await startRing();
+  await runners.stop(2);
+  for (const self of [1, 3]) await runners.start(self, [1, 3]);
+  runners.pass(30);
+  expect(runners.leaders).toHaveLength(1);
+});
+
+test("A leader gives up when a majority has another order, also after a restart, and returns with them", async () => {
+  const runners = await startRing();
+  await runners.start(1, [3, 2, 1]);
+  runners.pass(10);
+  expect(runners.leaders).toEqual([2]);
+  await runners.start(3, [3, 2, 1]);
+  runners.pass(0.1);
+  expect(runners.leaders).toEqual([]);
+
+  runners.loses = () => true;
+  await runners.start(2, all);
+  runners.pass(30);
+  expect(runners.leaders).toEqual([]);
+  runners.loses = () => false;
+  await runners.start(1, all);
+  runners.pass(30);
+  expect(runners.leaders).toHaveLength(1);
+});
+
+test("The candidates of a lease need not reach each other", async () => {
+  const runners = deploy("lease");
+  runners.loses = (from, to) => from !== 1 && to !== 1;
+  for (const self of [1, 2, 3, 4, 5]) await runners.start(self, [1, 2, 3, 4, 5]);
+  runners.pass(45);
+  expect([runners.leaders.length, runners.warnings]).toEqual([1, []]);
+});
+
+test("With random lists, losses, restarts and slow writes, only one order has leaders", async () => {
+  let elections = 0;
+  for (let seed = 1; seed <= 12; seed++) {
+    const chance = chances(seed);
+    const lists = all.map(() => putFirst(1 + Math.floor(2.5 * chance())));
+    const disks = new Map<number, string>();
+    const runners = deploy("token-ring");
+    runners.loses = () => chance() < 0.4;
+    for (let round = 0; round < 100; round++) {
+      for (const self of all.filter(() => round === 0 || chance() < 0.03)) {
+        const save = async (text: string): Promise<void> => void disks.set(self, text);
+        await runners.start(self, lists[self - 1]!, { storage: { load: () => disks.get(self) ?? null, save } });
+      }
+      await settle();
+      runners.pass(0.3);
+    }
+    const orders = new Set(runners.reigns.map(({ leader }) => lists[leader - 1]!.join()));
+    expect(orders.size, `seed ${seed}`).toBeLessThanOrEqual(1);
+    elections += orders.size;
+  }
+  expect(elections).toBeGreaterThan(5);
+});
+
+describe("A protocol that states no needs", () => {
+  /** The first process of the list leads at once. */
+  function define(describe: (isFirst: boolean) => Pick<Leadership, "epoch">, hear = vi.fn()): Protocol {
+    return {
+      name: "first",
+      init: () => false,
+      step({ self, processes }, _state, event) {
+        hear(event);
+        return [self === processes[0]];
+      },
+      durable: () => null,
+      leadership: ({ self }, leads) => ({ leader: leads ? self : null, ...describe(leads as boolean) }),
+      timers: () => ({ unused: 1 }),
+    };
+  }
+
+  test("starts at once without epochs, until it meets another list", async () => {
+    const runners = new Runners(define(() => ({})));
+    await runners.start(1, all);
+    expect(runners.leaders).toEqual([1]);
+    await runners.start(2, putFirst(2));
+    runners.pass(1);
+    expect(runners.leaders).toEqual([]);
+  });
+
+  test.each([
+    ["always", () => ({ epoch: 1 })],
+    ["only with a leader", (leads: boolean) => (leads ? { epoch: 1 } : {})],
+  ])("waits for a majority if it has an epoch %s", async (_when, describe) => {
+    const runners = new Runners(define(describe));
+    for (const self of [1, 2]) await runners.start(self, putFirst(self));
+    runners.pass(1);
+    expect(runners.reigns).toEqual([]);
+    await runners.start(3, all);
+    runners.pass(1);
+    expect(runners.leaders).toEqual([1]);
+  });
+
+  test("gets the requests and the recent messages of its wait, and none from another list", async () => {
+    const hear = vi.fn();
+    const runners = new Runners(define(() => ({ epoch: 1 }), hear));
+    const five = [1, 2, 3, 4, 5];
+    await runners.start(1, five);
+    const { receive, request } = runners.running.get(1)!;
+    const post = (from: number, message: string, order = five, incarnation = 5): void =>
+      receive(formatLetter({ protocol: "first", from, incarnation, to: 1, toIncarnation: null, order, message }));
+    request("early");
+    post(2, "old");
+    runners.pass(6);
+    post(2, "recent");
+    post(2, "from before its restart", five.toReversed(), 4);
+    post(4, "foreign", five.toReversed());
+    expect(hear).not.toHaveBeenCalled();
+    post(3, "last");
+    post(4, "foreign", five.toReversed());
+    const events = hear.mock.calls.map(([{ type, message, request }]) => message ?? request ?? type);
+    expect(events).toEqual(["start", "recent", "last", "early"]);
+  });
+});
+
+test.each([
+  ["lease", 2],
+  ["bully", 2],
+  ["raft", 0],
+])("With different ticks, two runners of %s give %i warnings, and elect", async (name, count) => {
+  const runners = deploy(name);
+  await runners.start(1, [1, 2]);
+  await runners.start(2, [1, 2], { tickMs: 110 });
+  runners.pass(30);
+  expect([runners.listWarnings("tick").length, runners.leaders.length]).toEqual([count, 1]);
+});
+
+test.each([{ order: 3 }, { order: [null] }, { tickMs: "1" }])("A text with %j is no letter", (fields) => {
+  const letter = { runner: 1, protocol: "lease", from: 1, incarnation: 1, to: 2, toIncarnation: null };
+  expect(parseLetter(JSON.stringify(letter))).not.toBeNull();
+  expect(parseLetter(JSON.stringify({ ...letter, ...fields }))).toBeNull();
+});
