@@ -58,17 +58,21 @@ export class Agreement {
   }
 }
 
-/** The report about two processes that ignore each other. Each is given with its name and the names in its list. */
+const ignoring =
+  "They do not talk to each other, since the algorithm gives each process its part by its place. Write processes in the same order everywhere.";
+
+/** The report about two processes with different lists. Each is given with its name and the names in its list. */
 export function describeOtherOrder(
   self: string,
   here: readonly string[],
   other: string,
   there: readonly string[],
+  advice: string = ignoring,
 ): HostError {
   const hasSameMembers = here.length === there.length && here.every((name) => there.includes(name));
   const what = hasSameMembers ? "the processes in another order" : "other processes";
   return new HostError(
     hasSameMembers ? "order" : "members",
-    `process ${self} lists ${what} than process ${other}: ${here.join(", ")} here; ${there.join(", ")} there\nThey do not talk to each other, since the algorithm gives each process its part by its place. Write processes in the same order everywhere.`,
+    `process ${self} lists ${what} than process ${other}: ${here.join(", ")} here; ${there.join(", ")} there\n${advice}`,
   );
 }

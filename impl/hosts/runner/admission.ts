@@ -14,17 +14,24 @@
  * The last two rows are stricter than `createElector`, which moves a new list to later epochs. A runner cannot do that,
  * since it has no model. So the old list must not run beside the new one.
  *
+ * Two kinds of protocol have always run with different lists, and still do. A lease reads only the first process of its
+ * list, so only that is compared, and nobody waits before it has met another first process. A protocol that states no
+ * needs may not read the order at all, so another list only gives a warning.
+ *
  * For example, three runners of 0.5.0 have `[self, ...peers]`, and are upgraded one by one. Runner 1 takes part, since
  * the others send no list. Runner 2 then sends another list. Neither has a majority, so both wait and warn.
  */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
 import { reliesOnTime } from "../needs.ts";
-import { Agreement, compareOrders, describeOtherOrder, needsOneOrder } from "../one-order.ts";
+import { Agreement, compareOrders, describeOtherOrder, type Likeness, needsOneOrder } from "../one-order.ts";
 import { warn } from "../warnings.ts";
 import type { Stored } from "./disk.ts";
 import type { Letter } from "./letters.ts";
 import type { Settings } from "./options.ts";
+
+const unstatedNeeds =
+  "If the protocol reads the order, two processes can lead. Write the same list everywhere, or state its needs in hostRequirements.";
 
 export class Admission {
   /** What each letter says about the settings of this process. */
@@ -39,17 +46,17 @@ export class Admission {
   #former: Stored["order"];
   /** Whether it has taken part with its list, and has not had to wait since. */
   #isAdmitted = false;
-  /** Without epochs, a protocol that declares nothing does not promise one leader. It starts at once. */
-  #isExempt: boolean;
-  /** If nobody leads without the first process, only that one has to wait. The others may not reach each other. */
+  /** Whether the protocol states that it needs one order. */
+  readonly #isEnforced: boolean;
+  /** Whether it reads only the first process of its list. */
   readonly #reliesOnFirst: boolean;
 
   constructor(settings: Settings) {
     const { cluster, requirements, tickMs } = settings;
     this.#settings = settings;
     this.#agreement = new Agreement(cluster.self, cluster.processes);
-    this.#isExempt = requirements.isAssumed === true;
-    this.#reliesOnFirst = requirements.needs.includes("first process") && cluster.self !== cluster.processes[0];
+    this.#isEnforced = needsOneOrder(requirements) && requirements.isAssumed !== true;
+    this.#reliesOnFirst = requirements.needs.includes("first process");
     this.terms = {
       ...(needsOneOrder(requirements) && { order: cluster.processes }),
       ...(reliesOnTime(requirements) && { tickMs }),
@@ -66,32 +73,30 @@ export class Admission {
   }
 
   get mayTakePart(): boolean {
-    const { order } = this.terms;
-    if (order === undefined) return true;
+    if (!this.#isEnforced) return true;
     const { isDisputed, isReached, missing } = this.#agreement;
-    if (!isDisputed && (this.#isAdmitted || this.#isExempt || this.#reliesOnFirst)) return true;
-    const hasChanged = compareOrders(order, this.#former) === "other";
+    if (!isDisputed && (this.#isAdmitted || this.#reliesOnFirst)) return true;
+    const hasChanged = this.#compare(this.#former) === "other";
     const awaitsFormer = hasChanged && missing.some((process) => this.#former?.includes(process));
     return isReached && !awaitsFormer;
   }
 
   /** What the storage keeps for the next start. */
   get kept(): Pick<Stored, "order" | "isWaiting"> {
-    if (this.terms.order === undefined || this.#former === undefined) return {};
+    if (!this.#isEnforced || this.#former === undefined) return {};
     return { order: this.#former, ...(!this.#isAdmitted && { isWaiting: true }) };
   }
 
   /** Takes over what the last start has stored. */
   restore(stored: Stored | null): void {
     this.#former = stored?.order;
-    this.#isAdmitted = compareOrders(this.terms.order, stored?.order) === "same" && stored?.isWaiting !== true;
+    this.#isAdmitted = this.#compare(stored?.order) === "same" && stored?.isWaiting !== true;
   }
 
   /** The algorithm starts. */
   noteStart(): void {
     this.#former = this.terms.order;
-    // An exempt process has met no majority, and must not skip the wait if its protocol turns out to have epochs.
-    this.#isAdmitted ||= this.#agreement.isReached;
+    this.#isAdmitted = true;
   }
 
   /** The process begins to wait. */
@@ -99,24 +104,29 @@ export class Admission {
     this.#isAdmitted = false;
   }
 
-  /** The protocol has shown an epoch. Some know one only with a leader. */
-  noteEpoch(): void {
-    this.#isExempt = false;
-  }
-
   /** Compares the settings of a sender, and returns whether the algorithm may get its message. */
   judge({ from, incarnation, order, tickMs }: Letter): boolean {
-    const { self, processes } = this.#settings.cluster;
-    const likeness = compareOrders(this.terms.order, order);
+    const likeness = this.#compare(order);
+    const isAccepted = likeness !== "other" || !this.#isEnforced;
     // A late letter from before a restart says nothing about the present settings of its sender.
-    if (incarnation < (this.#met.get(from) ?? incarnation)) return likeness !== "other";
+    if (incarnation < (this.#met.get(from) ?? incarnation)) return isAccepted;
     this.#met.set(from, incarnation);
     this.#agreement.hear(from, likeness);
-    if (likeness === "other") {
-      this.#warnOnce(from, describeOtherOrder(String(self), processes.map(String), String(from), order!.map(String)));
-    }
+    if (likeness === "other") this.#warnOfOrder(from, order!);
     if (tickMs !== undefined) this.#compareTicks(from, tickMs);
-    return likeness !== "other";
+    return isAccepted;
+  }
+
+  /** Compares the part of a list that the protocol reads. */
+  #compare(theirs: Letter["order"]): Likeness {
+    const length = this.#reliesOnFirst ? 1 : undefined;
+    return compareOrders(this.terms.order?.slice(0, length), theirs?.slice(0, length));
+  }
+
+  #warnOfOrder(other: ProcessId, theirs: readonly ProcessId[]): void {
+    const { self, processes } = this.#settings.cluster;
+    const lists = [String(self), processes.map(String), String(other), theirs.map(String)] as const;
+    this.#warnOnce(other, describeOtherOrder(...lists, this.#isEnforced ? undefined : unstatedNeeds));
   }
 
   /** Runners with different ticks have always worked together, so this is only a warning. */

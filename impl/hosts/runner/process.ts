@@ -84,10 +84,8 @@ export class RunningProcess {
   }
 
   #begin(stored: Stored | null): void {
-    const { protocol, cluster } = this.#settings;
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
-    if (protocol.leadership(cluster, protocol.init(cluster)).epoch !== undefined) this.#admission.noteEpoch();
     this.#reincarnate(stored?.incarnation ?? 0);
     if (this.#admission.mayTakePart) this.#startAlgorithm();
     else this.#wait();
@@ -110,7 +108,7 @@ export class RunningProcess {
       write: (durable, done) => this.#write(durable, done),
       send: (to, incarnation, message) => this.#send(to, incarnation, message),
       arm: (_timer, ticks, ring) => this.#arm(ticks, ring),
-      tell: (_before, after) => this.#review(after),
+      tell: (_before, after) => void this.#tell(after),
       refuse: (from) => this.#greet(from),
       note() {},
     });
@@ -230,13 +228,6 @@ export class RunningProcess {
     const cancel = clock.wait(ticks * tickMs, () => this.#enqueue(ring));
     if (typeof cancel === "function") return cancel;
     throw describeMistake("createRunner", "clock.wait returns no function\nReturn a function that cancels the call.");
-  }
-
-  /** A process that has started without a majority must not report the first epoch of its protocol. */
-  #review(leadership: Leadership): void {
-    if (leadership.epoch !== undefined) this.#admission.noteEpoch();
-    if (this.#admission.mayTakePart) void this.#tell(leadership);
-    else this.#withdraw();
   }
 
   /** A leader whose work has failed must not keep the lead. The election does not wait for an async `onLeader`. */

@@ -2,7 +2,8 @@
 import { setImmediate as settle } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { registry } from "../../../../model/catalogue/registry.ts";
-import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
+import type { HostRequirements } from "../../../../spec/host-requirements.ts";
+import type { Protocol } from "../../../../spec/protocol.ts";
 import { chances } from "../../memory/agenda.ts";
 import { formatLetter, parseLetter } from "../../runner/letters.ts";
 import { Runners } from "../runners.ts";
@@ -39,10 +40,10 @@ describe.each(Object.keys(registry))("%s", (name) => {
     for (const self of all) await runners.start(self, putFirst(self));
     runners.pass(45);
     expect(runners.reigns).toEqual([]);
-    expect([runners.listWarnings("order").length, runners.listWarnings("no-leader").length]).toEqual([
-      isCut ? 0 : 6,
-      3,
-    ]);
+    // In a lease, each process then takes itself for the store, and need not wait.
+    const waiting = isCut && needs.includes("first process") ? 0 : 3;
+    expect(runners.listWarnings("order")).toHaveLength(isCut ? 0 : 6);
+    expect(runners.listWarnings("no-leader")).toHaveLength(waiting);
 
     runners.loses = () => false;
     for (const self of all) await runners.start(self, all);
@@ -147,6 +148,21 @@ test("The candidates of a lease need not reach each other", async () => {
   expect([runners.leaders.length, runners.warnings]).toEqual([1, []]);
 });
 
+test.each(["lease", "record-lease"])("A candidate of %s lists only itself and the first process", async (name) => {
+  const runners = deploy(name);
+  await runners.start(1, [1, 2, 3, 4, 5]);
+  await runners.start(4, [1, 4]);
+  runners.pass(45);
+  expect([runners.leaders, runners.warnings]).toEqual([[4], []]);
+});
+
+test("Two groups with different first processes stop when they meet", async () => {
+  const runners = deploy("lease");
+  for (const self of [1, 2, 3, 4]) await runners.start(self, self % 2 === 1 ? [1, 2, 3, 4] : [2, 1, 3, 4]);
+  runners.pass(45);
+  expect(runners.leaders).toEqual([]);
+});
+
 test("With random lists, losses, restarts and slow writes, only one order has leaders", async () => {
   let elections = 0;
   for (let seed = 1; seed <= 12; seed++) {
@@ -170,9 +186,9 @@ test("With random lists, losses, restarts and slow writes, only one order has le
   expect(elections).toBeGreaterThan(5);
 });
 
-describe("A protocol that states no needs", () => {
+describe("A user's protocol", () => {
   /** The first process of the list leads at once. */
-  function define(describe: (isFirst: boolean) => Pick<Leadership, "epoch">, hear = vi.fn()): Protocol {
+  function define(needs?: HostRequirements["needs"], hear = vi.fn()): Protocol {
     return {
       name: "first",
       init: () => false,
@@ -181,25 +197,27 @@ describe("A protocol that states no needs", () => {
         return [self === processes[0]];
       },
       durable: () => null,
-      leadership: ({ self }, leads) => ({ leader: leads ? self : null, ...describe(leads as boolean) }),
+      leadership: ({ self }, leads) => ({ leader: leads ? self : null, epoch: 1 }),
       timers: () => ({ unused: 1 }),
+      ...(needs && { hostRequirements: () => ({ needs, lacks: [] }) }),
     };
   }
 
-  test("starts at once without epochs, until it meets another list", async () => {
-    const runners = new Runners(define(() => ({})));
+  test("that states no needs runs as in 0.5.0, and gets a warning of another list", async () => {
+    const runners = new Runners(define());
     await runners.start(1, all);
     expect(runners.leaders).toEqual([1]);
     await runners.start(2, putFirst(2));
     runners.pass(1);
-    expect(runners.leaders).toEqual([]);
+    expect(runners.leaders).toEqual([1, 2]);
+    expect(runners.warnings.map(({ code, message }) => [code, message.includes("two processes can lead")])).toEqual([
+      ["order", true],
+      ["order", true],
+    ]);
   });
 
-  test.each([
-    ["always", () => ({ epoch: 1 })],
-    ["only with a leader", (leads: boolean) => (leads ? { epoch: 1 } : {})],
-  ])("waits for a majority if it has an epoch %s", async (_when, describe) => {
-    const runners = new Runners(define(describe));
+  test("that needs one order waits for a majority", async () => {
+    const runners = new Runners(define(["one order"]));
     for (const self of [1, 2]) await runners.start(self, putFirst(self));
     runners.pass(1);
     expect(runners.reigns).toEqual([]);
@@ -210,7 +228,7 @@ describe("A protocol that states no needs", () => {
 
   test("gets the requests and the recent messages of its wait, and none from another list", async () => {
     const hear = vi.fn();
-    const runners = new Runners(define(() => ({ epoch: 1 }), hear));
+    const runners = new Runners(define(["one order"], hear));
     const five = [1, 2, 3, 4, 5];
     await runners.start(1, five);
     const { receive, request } = runners.running.get(1)!;
