@@ -17,7 +17,6 @@ const ring: HostRequirements = {
 
 export const raft = (): HostRequirements => ({ of: "raft", ...quorum });
 export const raftLog = (): HostRequirements => ({ of: "raft-log", ...quorum });
-export const omniPaxos = (): HostRequirements => ({ of: "omni-paxos", needs: ["fit to lead"], lacks: [] });
 export const zookeeper = (): HostRequirements => ({ of: "zookeeper", needs: ["no later epoch"], lacks: [] });
 export const paxos = (): HostRequirements => ({ of: "paxos", needs: ["fit to lead", "one order"], lacks: [] });
 export const lease = (): HostRequirements => ({ of: "lease", ...granted });
@@ -49,6 +48,12 @@ export const changRoberts = (): HostRequirements => ({ of: "chang-roberts", ...r
 export const hirschbergSinclair = (): HostRequirements => ({ of: "hirschberg-sinclair", ...ring });
 export const dolevKlaweRodeh = (): HostRequirements => ({ of: "dolev-klawe-rodeh", ...ring });
 export const itaiRodeh = (): HostRequirements => ({ of: "itai-rodeh", ...ring });
+
+/** It ranks processes of equal priority by their numbers. Texts, which a runner allows, keep their order in the list. */
+export function omniPaxos(cluster?: Cluster): HostRequirements {
+  const hasTexts = cluster?.processes.some((process) => Number.isNaN(Number(process)));
+  return { of: "omni-paxos", needs: hasTexts ? ["fit to lead", "one order"] : ["fit to lead"], lacks: [] };
+}
 
 /** Only the lease relies on time. */
 export function raftProduction({ parameters }: Cluster<RaftProduction>): HostRequirements {

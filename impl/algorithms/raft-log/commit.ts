@@ -24,5 +24,6 @@ export function commit(self: ProcessId, leader: LogLeader): LogLeader {
 /** The processes that have the leader's log up to an index, including the leader. */
 function whoHas(self: ProcessId, { matchIndex }: LogLeader, index: number): readonly ProcessId[] {
   const others = Object.entries(matchIndex).filter(([, match]) => match >= index);
-  return [self, ...others.map(([process]) => Number(process))];
+  // A key is always a text, while a voter is a number or, in a runner, a text. Only the form that is a voter counts.
+  return [self, ...others.flatMap(([process]) => [Number(process), process as unknown as ProcessId])];
 }

@@ -55,7 +55,7 @@ function validate(processes: readonly ProcessId[], { voters, membership, logs, m
   if (!["fixed", "joint", "single"].includes(membership))
     refuse(`membership “${membership}”; choose “fixed”, “joint” or “single”`);
   for (const [process, entries] of Object.entries(logs)) {
-    if (!processes.includes(Number(process)))
+    if (!processes.some((each) => String(each) === process || each === Number(process)))
       refuse(`a log for ${process}, which is no process of the cluster; leave it out`);
     const terms = entries.map(({ term }) => term);
     if (terms.some((term, i) => !Number.isInteger(term) || term < (terms[i - 1] ?? 1)))

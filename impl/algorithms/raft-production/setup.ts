@@ -14,7 +14,7 @@ export function checkSetup(setup: Configuration<RaftProduction>): void {
   checkKinds(parameters);
   const { learners, witnesses, log, priority } = parameters;
   checkNames({ learners, witnesses }, setup);
-  checkNames({ priority: Object.keys(priority).map(named), log: Object.keys(log).map(named) }, setup);
+  checkNames({ priority: namedBy(priority, setup), log: namedBy(log, setup) }, setup);
   checkParts(setup);
   checkNumbers(parameters);
   if (parameters.leaderLease && !parameters.checkQuorum) {
@@ -61,7 +61,7 @@ function checkParts(setup: Configuration<RaftProduction>): void {
   if (!processes.some((process) => mayLead(setup, process))) {
     refuse(`every voter is a witness: leave at least one of ${votersOf(setup)} its data`);
   }
-  const idle = Object.keys(parameters.priority).find((process) => !mayLead(setup, Number(process)));
+  const idle = processes.find((process) => Object.hasOwn(parameters.priority, process) && !mayLead(setup, process));
   if (idle !== undefined) refuse(`process ${idle} has a priority and never stands`);
 }
 
@@ -75,9 +75,10 @@ function checkNumbers({ priority, log }: ProductionParameters): void {
   for (const [process, end] of Object.entries(log)) check("end of the log", process, end, end?.term, end?.index);
 }
 
-/** The process that a key names, or the key itself if it names none. */
-function named(key: string): unknown {
-  return String(Number(key)) === key ? Number(key) : key;
+/** The processes that the keys name. A key is always a text, while a process is a number or, in a runner, a text. */
+function namedBy(record: object, { processes }: Configuration): readonly unknown[] {
+  const asWritten = (key: string): unknown => (String(Number(key)) === key ? Number(key) : key);
+  return Object.keys(record).map((key) => processes.find((process) => String(process) === key) ?? asWritten(key));
 }
 
 function isCount(value: unknown): boolean {
