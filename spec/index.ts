@@ -103,7 +103,7 @@ export {
 } from "./messages.ts";
 export type { Model } from "./model.ts";
 export type { PlainState } from "./plain-state.ts";
-export type { Leadership, PartialCluster, Protocol, ProtocolWithDefaults, Step } from "./protocol.ts";
+export type { Leadership, NamePlace, PartialCluster, Protocol, ProtocolWithDefaults, Step } from "./protocol.ts";
 export { isQuorum, majority, type Tally, tally } from "./quorum.ts";
 export type { Rename, Symmetry } from "./symmetry.ts";
 export { fromJson, toJson } from "./values.ts";

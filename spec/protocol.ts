@@ -63,7 +63,25 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    * time and on the order of the processes. The model checker does not read it.
    */
   hostRequirements?(cluster: Cluster<V>): HostRequirements;
+  /**
+   * Where each parameter names processes, as in `{ priority: "keys" }`. A reducer knows a process by its number, so
+   * `createElector` replaces the names in these places by their numbers. The model checker does not read it.
+   *
+   * @remarks
+   * An empty list says that the parameter names no process, and `createElector` refuses a name there. A name in any
+   * other place stays as it is, with a warning.
+   */
+  readonly namesInParameters?: Readonly<Record<string, NamePlace | readonly NamePlace[]>>;
 }
+
+/**
+ * A place in a parameter that names processes.
+ *
+ * - `keys`: the keys of the object, as in `{ "web-0": 5 }`.
+ * - `values`: the parameter itself, or the items of each list in it, as in `"web-0"` or `{ phase1: [["web-0"]] }`.
+ * - `text`: none. The reducer wants each text as it is, even if a process has that name.
+ */
+export type NamePlace = "keys" | "values" | "text";
 
 /** A cluster that may leave out its parameters, or some of them. */
 export interface PartialCluster<V extends Vocabulary = Vocabulary> extends Omit<Cluster<V>, "parameters"> {

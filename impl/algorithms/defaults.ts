@@ -13,7 +13,11 @@ export interface Defaulted<V extends Vocabulary> extends Protocol<V> {
 export function withDefaults<V extends Vocabulary>(definition: Defaulted<V>): ProtocolWithDefaults<V> {
   const { defaults, notFilled: _, ...rest } = definition;
   const bare: Protocol<V> = { ...rest, init: (cluster, durable) => rest.init(cluster, durable ?? undefined) };
-  return defaults === undefined ? bare : supplyDefaults(bare, createCompletion(definition));
+  if (defaults === undefined) return bare;
+  // A parameter that has a default names no process, unless the definition says so. A host then refuses a name in it.
+  const withoutNames = Object.fromEntries(Object.keys(Object(defaults)).map((parameter) => [parameter, []]));
+  const namesInParameters = { ...withoutNames, ...rest.namesInParameters };
+  return supplyDefaults({ ...bare, namesInParameters }, createCompletion(definition));
 }
 
 type Completion<V extends Vocabulary> = (cluster: PartialCluster<V>) => Cluster<V>;

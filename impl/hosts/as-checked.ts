@@ -9,9 +9,10 @@ import { dropUndefined } from "../../spec/values.ts";
  */
 export function hostAlgorithm(model: Model): Model {
   const { protocol, plainState } = model;
+  const { namesInParameters } = protocol;
   const encoded = plainState === undefined ? protocol : encodeProtocol(protocol, plainState);
   return copyWith(model, {
-    protocol: dropUndefinedIn(encoded),
+    protocol: { ...dropUndefinedIn(encoded), ...(namesInParameters && { namesInParameters }) },
     plainState: undefined,
     // A copy of an instance has no private fields, so its methods are called on the original.
     configurations: model.configurations?.bind(model),

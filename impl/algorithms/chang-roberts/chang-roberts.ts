@@ -55,6 +55,7 @@ export const changRoberts: ProtocolWithDefaults<ChangRoberts> = defineAlgorithm<
   timers: () => ({}),
   hostRequirements: requirements.changRoberts,
   usesList: ["numbers", "places"],
+  namesInParameters: { initiators: "values" },
   defaults: changRobertsDefaults,
   notFilled: ["initiators", "announce"],
 });

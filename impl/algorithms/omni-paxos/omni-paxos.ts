@@ -68,6 +68,7 @@ export const omniPaxos: ProtocolWithDefaults<OmniPaxos> = defineAlgorithm<OmniPa
   timers: () => ({ heartbeat: 1, round: 2 }),
   hostRequirements: requirements.omniPaxos,
   usesList: ["places", "majorities"],
+  namesInParameters: { priority: "keys" },
   defaults: omniPaxosDefaults,
 });
 

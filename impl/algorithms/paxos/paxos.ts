@@ -39,6 +39,7 @@ export const paxos: ProtocolWithDefaults<Paxos> = defineAlgorithm<Paxos>({
   timers: (cluster) => ({ ...synod.timers(asSynod(cluster)), heartbeat: 1, silence: 3 + rank(cluster) }),
   hostRequirements: requirements.paxos,
   usesList: ["places", "majorities"],
+  namesInParameters: { quorums: "values" },
   defaults: usualParameters,
   notFilled: ["backOff"],
 });

@@ -60,6 +60,7 @@ export const raftLog: ProtocolWithDefaults<RaftLog> = defineAlgorithm<RaftLog>({
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
   hostRequirements: requirements.raftLog,
   usesList: ["majorities"],
+  namesInParameters: { voters: "values", logs: ["keys", "values"], membership: "text" },
   defaults: raftLogDefaults,
   notFilled: ["emptyEntry", "maxEntries"],
 });

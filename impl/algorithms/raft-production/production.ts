@@ -70,6 +70,7 @@ export const raftProduction: ProtocolWithDefaults<RaftProduction> = defineAlgori
   }),
   hostRequirements: requirements.raftProduction,
   usesList: ["majorities"],
+  namesInParameters: { log: "keys", priority: "keys", learners: "values", witnesses: "values" },
   defaults: hostParameters,
 });
 

@@ -57,6 +57,7 @@ export const raft: ProtocolWithDefaults<Raft> = defineAlgorithm<Raft>({
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
   hostRequirements: requirements.raft,
   usesList: ["majorities"],
+  namesInParameters: { log: "keys" },
   defaults: raftDefaults,
 });
 

@@ -59,6 +59,7 @@ export const synod: ProtocolWithDefaults<Synod> = defineAlgorithm<Synod>({
   timers: (cluster) => ({ proposal: 1 + rank(cluster) }),
   hostRequirements: requirements.synod,
   usesList: ["places", "majorities"],
+  namesInParameters: { quorums: "values" },
   defaults: usualParameters,
   notFilled: ["backOff"],
 });

@@ -70,6 +70,7 @@ export const zookeeper: ProtocolWithDefaults<Zookeeper> = defineAlgorithm<Zookee
   timers: () => ({ notification: 3, finalize: 1, heartbeat: 1, patience: 3 }),
   hostRequirements: requirements.zookeeper,
   usesList: ["majorities"],
+  namesInParameters: { log: "keys" },
   defaults: zookeeperDefaults,
 });
 

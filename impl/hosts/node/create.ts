@@ -4,6 +4,7 @@ import { readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
 import { describeCaller, errorsOf } from "../portable/error.ts";
+import type { WithNamedParameters } from "../portable/named-parameters.ts";
 import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
 import type { DefaultParameters } from "../portable/parameters.ts";
 import { createFileStorage } from "./file-storage.ts";
@@ -65,6 +66,9 @@ export interface DefaultElectorOptions
  */
 export function createElector(options: DefaultElectorOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;
+export function createElector<V extends Vocabulary>(
+  options: WithNamedParameters<NamedElectorOptions<V>, V>,
+): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));
@@ -81,7 +85,7 @@ export async function createElector(unread: DefaultElectorOptions | NamedElector
     mayLoadAgain: true,
     createLog: (report) => (logDir === undefined ? null : new LogFile(logDir, checked.id, report, logBytesMost)),
   });
-  await waitForUnlock(dataDir, checked.id, checked.names.of(checked.id), errorsOf(checked.options).warn);
+  await waitForUnlock(dataDir, checked.id, checked.names.of(checked.id), errorsOf(checked.options, checked.names).warn);
   await elector.begin();
   return elector;
 }

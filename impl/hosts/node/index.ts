@@ -9,6 +9,7 @@
 export type { Refusal } from "../interpreter.ts";
 export { joinMetrics } from "../metrics.ts";
 export type { Observer } from "../observer.ts";
+export type { WithNames } from "../parameter-names.ts";
 export type {
   CallOptions,
   ElectionEvents,
@@ -25,6 +26,8 @@ export type { Counters, ElectorRefusal } from "../portable/counters.ts";
 export { Elector } from "../portable/elector.ts";
 export { HostError } from "../portable/error.ts";
 export type { FrameRefusal } from "../portable/frames.ts";
+export type { WithNamedParameters } from "../portable/named-parameters.ts";
+export { numberOf } from "../portable/names.ts";
 export type { CommonOptions } from "../portable/options.ts";
 export type { DefaultParameters } from "../portable/parameters.ts";
 export type { WarningOptions } from "../warnings.ts";

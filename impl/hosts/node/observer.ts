@@ -71,7 +71,7 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
   const renewal = credentials === undefined ? null : new Renewal(credentials);
 
   const names = new Names(all.map(([name]) => name));
-  const { report } = errorsOf(given);
+  const { report } = errorsOf(given, names);
   const nobody: ProcessId = 0;
   const announcer = new Announcer<AbortSignal>(nobody, () => new AbortController(), report);
   const observer = new Observer(announcer, () => {

@@ -4,6 +4,7 @@ import { type Kind, readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "./elector.ts";
 import { describeCaller } from "./error.ts";
+import type { WithNamedParameters } from "./named-parameters.ts";
 import { type CommonOptions, checkOption, checkOptions, commonKinds, type GivenOptions } from "./options.ts";
 import type { DefaultParameters } from "./parameters.ts";
 import type { Storage } from "./storage.ts";
@@ -66,6 +67,9 @@ const kinds: Readonly<Record<keyof PortableOptions<Vocabulary>, Kind>> = {
  * ```
  */
 export function createElector(options: DefaultPortableOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
+export function createElector<V extends Vocabulary>(
+  options: WithNamedParameters<PortableOptions<V>, V>,
+): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: PortableOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultPortableOptions | PortableOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));

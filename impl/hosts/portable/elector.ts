@@ -31,7 +31,7 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     this.id = checked.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
-    const [meter, { report, fail, warn }] = [new Meter(hostTime.steadyMs), errorsOf(checked.options)];
+    const [meter, { report, fail, warn }] = [new Meter(hostTime.steadyMs), errorsOf(checked.options, checked.names)];
     this.#member = new Member(checked, services, { report: meter.count(report), fail: meter.count(fail), warn, meter });
     this.#announcer = this.#member.lifecycle.announcer as unknown as Announcer<AbortSignal, Own>;
   }
@@ -161,7 +161,11 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
    * or whose `mayLead` is `false`, is ignored.
    */
   ask(request: unknown): void {
-    this.#member.ask(request);
+    try {
+      this.#member.ask(request);
+    } catch (error) {
+      throw this.#names.showInError(error);
+    }
   }
 
   /**
@@ -201,8 +205,12 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
   }
 
   /** @internal */
-  begin(): Promise<void> {
-    return this.#member.begin();
+  async begin(): Promise<void> {
+    try {
+      await this.#member.begin();
+    } catch (error) {
+      throw this.#names.showInError(error);
+    }
   }
 
   /** Checks the time if this process leads, before it says so. */

@@ -2,6 +2,7 @@ import { HostError, markPassing } from "../error.ts";
 import type { Caller } from "../known-options.ts";
 import type { Meter } from "../metrics.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
+import type { Names } from "./names.ts";
 import { runSoon } from "./time.ts";
 
 export { HostError };
@@ -51,24 +52,31 @@ export interface CountedErrors extends Errors {
 /**
  * By default, errors for `report` are printed. Errors for `fail` are thrown, which ends the program
  * unless it handles uncaught exceptions. So is an error that `onError` throws: it never reaches the host.
+ *
+ * @param names - the names to show in place of their numbers; an election over a store has none
  */
-export function errorsOf({
-  onError,
-  onWarning,
-}: WarningOptions & { readonly onError?: (error: unknown) => void }): Errors {
+export function errorsOf(
+  { onError, onWarning }: WarningOptions & { readonly onError?: (error: unknown) => void },
+  names?: Names,
+): Errors {
+  const show = <Thrown>(error: Thrown): Thrown => names?.showInError(error) ?? error;
   const fail = (error: unknown): void => {
     runSoon(() => {
-      throw error;
+      throw show(error);
     });
   };
   const report = (error: unknown): void => {
     try {
-      (onError ?? console.error)(markPassing(error));
+      (onError ?? console.error)(markPassing(show(error)));
     } catch (thrown) {
       fail(thrown);
     }
   };
-  return { report, fail: typeof onError === "function" ? report : fail, warn: (warning) => warn(onWarning, warning) };
+  return {
+    report,
+    fail: typeof onError === "function" ? report : fail,
+    warn: (warning) => warn(onWarning, show(warning)),
+  };
 }
 
 /** The number of messages that `skipRepeats` remembers. */

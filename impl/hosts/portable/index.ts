@@ -7,6 +7,7 @@
  */
 
 export { joinMetrics } from "../metrics.ts";
+export type { WithNames } from "../parameter-names.ts";
 export type {
   CallOptions,
   ElectionEvents,
@@ -23,6 +24,8 @@ export type { Counters } from "./counters.ts";
 export { createElector, type DefaultPortableOptions, type PortableOptions } from "./create.ts";
 export { Elector } from "./elector.ts";
 export { HostError } from "./error.ts";
+export type { WithNamedParameters } from "./named-parameters.ts";
+export { numberOf } from "./names.ts";
 export type { CommonOptions } from "./options.ts";
 export { type Messages, overMessages } from "./over-messages.ts";
 export type { DefaultParameters } from "./parameters.ts";

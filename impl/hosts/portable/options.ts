@@ -10,6 +10,7 @@ import { findRequirements } from "../needs.ts";
 import { restTicks } from "../runner.ts";
 import type { WarningOptions } from "../warnings.ts";
 import { HostError } from "./error.ts";
+import { numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
 import { completeParameters } from "./parameters.ts";
@@ -45,6 +46,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   readonly mayLead?: boolean;
   /**
    * The algorithm's parameters. If you pass an `algorithm`, give all of them, and otherwise only those that differ.
+   *
+   * @remarks
+   * You can name a process by its name wherever the protocol's `namesInParameters` says so, as ours do. Elsewhere, use
+   * `numberOf`.
    * @defaultValue those of its model
    */
   readonly parameters?: V["Parameters"];
@@ -153,11 +158,12 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
   const chosen = given.parameters ?? algorithm.parameters ?? null;
   const isOurs = algorithm.protocol === standard.protocol;
-  const parameters = isOurs ? completeParameters(chosen, algorithm.parameters, listed) : chosen;
+  const complete = isOurs ? completeParameters(chosen, algorithm.parameters) : chosen;
+  const parameters = numberParameters(algorithm.protocol, complete, listed, given);
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
   const options = { ...given, algorithm: hosted, isMessage, parameters } as CommonOptions<Vocabulary>;
-  checkSetup(options.algorithm, { self: id, processes: ids, parameters });
+  checkSetup(options.algorithm, { self: id, processes: ids, parameters }, names);
   const mostMs = Math.floor(
     mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
   );
@@ -175,15 +181,14 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
 }
 
 /** An algorithm checks its parameters when it makes its first state. That must happen before anything is opened. */
-function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cluster): void {
+function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cluster, names: Names): void {
   try {
     const cluster = arrangeCluster(algorithm, given);
     findRequirements(algorithm, cluster);
     algorithm.protocol.leadership(cluster, algorithm.protocol.init(cluster));
+    algorithm.protocol.timers(given);
   } catch (cause) {
-    if (cause instanceof HostError) throw cause;
-    throw new HostError("option", `createElector: ${cause instanceof Error ? cause.message : String(cause)}`, {
-      cause,
-    });
+    const message = `createElector: ${cause instanceof Error ? cause.message : String(cause)}`;
+    throw names.showInError(cause instanceof HostError ? cause : new HostError("option", message, { cause }));
   }
 }

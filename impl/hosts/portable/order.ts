@@ -7,6 +7,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Requirements } from "../needs.ts";
+import { replaceNames } from "../parameter-names.ts";
 
 /** Whether two processes could list these processes differently, and then disagree about their parts. */
 export function dependsOnOrder({ needs }: Requirements, processes: readonly ProcessId[]): boolean {
@@ -14,8 +15,29 @@ export function dependsOnOrder({ needs }: Requirements, processes: readonly Proc
 }
 
 /** The cluster in the order of the model, if it has its own, such as that of a ring. */
-export function arrangeCluster(algorithm: Pick<Model, "configurations">, cluster: Cluster): Cluster {
-  const { processes, parameters } = cluster;
-  const places = algorithm.configurations?.(processes.length, parameters)[0]?.processes;
+export function arrangeCluster(algorithm: Pick<Model, "protocol" | "configurations">, cluster: Cluster): Cluster {
+  const { processes } = cluster;
+  const places = findPlacesInModel(algorithm, cluster);
   return { ...cluster, processes: places?.map((place) => processes[place - 1]!) ?? processes };
+}
+
+/** A model numbers its processes from 1, so it needs parameters that do the same, such as the quorums of Paxos. */
+function findPlacesInModel(
+  algorithm: Pick<Model, "protocol" | "configurations">,
+  cluster: Cluster,
+): readonly number[] | undefined {
+  if (!algorithm.configurations) return undefined;
+  const { processes, parameters } = cluster;
+  const byPlace = replaceNames(
+    algorithm.protocol,
+    parameters,
+    ({ name }) => processes.indexOf(Number(name)) + 1 || name,
+  );
+  try {
+    return algorithm.configurations(processes.length, byPlace)[0]?.processes;
+  } catch (error) {
+    // The error of the model names places. If the protocol refuses the cluster too, its error names the processes.
+    algorithm.protocol.init(cluster);
+    throw error;
+  }
 }

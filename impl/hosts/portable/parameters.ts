@@ -2,7 +2,6 @@
 import type { ProductionParameters } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "./error.ts";
-import { numberOf } from "./names.ts";
 
 /** The parameters of the default algorithm. Those that are left out keep their defaults. */
 export interface DefaultParameters extends Partial<Omit<ProductionParameters, "priority" | "learners" | "witnesses">> {
@@ -15,28 +14,14 @@ export interface DefaultParameters extends Partial<Omit<ProductionParameters, "p
 }
 
 /**
- * Fills in the defaults, and replaces names by numbers. The algorithm finds all other mistakes.
+ * Fills in the defaults. The algorithm finds all other mistakes.
  *
- * @param listed - the names or numbers of all processes
  * @throws HostError `option`
  */
-export function completeParameters(given: unknown, defaults: unknown, listed: readonly string[]): unknown {
+export function completeParameters(given: unknown, defaults: unknown): unknown {
   if (!isRecord(given)) refuse("parameters is no object\nGive those that differ, such as { leaderLease: true }.");
-  const parameters: Record<string, unknown> = { ...Object(defaults) };
-  for (const [key, value] of Object.entries(given)) {
-    const toNumber = (name: unknown): unknown => {
-      if (typeof name !== "string") return name;
-      if (listed.map(numberOf).includes(numberOf(name))) return numberOf(name);
-      // The algorithm refuses an unknown number itself.
-      if (String(numberOf(name)) === name) return name;
-      refuse(`parameters.${key} names ${JSON.stringify(name)}, which is no process\nGive one of ${listed.join(", ")}.`);
-    };
-    if (["learners", "witnesses"].includes(key) && Array.isArray(value)) parameters[key] = value.map(toNumber);
-    else if (["priority", "log"].includes(key) && isRecord(value)) {
-      parameters[key] = Object.fromEntries(Object.entries(value).map(([name, each]) => [toNumber(name), each]));
-    } else if (value !== undefined) parameters[key] = value;
-  }
-  return parameters;
+  const present = Object.entries(given).filter(([, value]) => value !== undefined);
+  return { ...Object(defaults), ...Object.fromEntries(present) };
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

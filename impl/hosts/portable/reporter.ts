@@ -22,7 +22,7 @@ export class Reporter {
 
   log(message: string): void {
     try {
-      this.#log?.(message);
+      this.#log?.(this.#names.showInText(message));
     } catch (error) {
       this.#report(error);
     }

@@ -34,7 +34,16 @@ export const scenarioKeys: readonly string[] = [
 ];
 
 const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts];
-const ofProtocols = ["name", "init", "step", "durable", "leadership", "timers", "hostRequirements"];
+const ofProtocols = [
+  "name",
+  "init",
+  "step",
+  "durable",
+  "leadership",
+  "timers",
+  "hostRequirements",
+  "namesInParameters",
+];
 const ofPrograms = ["foreign", "close"];
 const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
 const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
@@ -46,7 +55,18 @@ const ofClaims = [
 
 /** Without these, a verdict is just as true: they describe something, or choose how to search and what to show. */
 const harmless = [
-  ...["words", "formula", "reason", "source", "processName", "examples", "traces", "lassos", "profile"],
+  ...[
+    "words",
+    "formula",
+    "reason",
+    "source",
+    "processName",
+    "namesInParameters",
+    "examples",
+    "traces",
+    "lassos",
+    "profile",
+  ],
   ...["symmetry", "reduction", "generate", "rounds", "seed", "checkpoints", "resume", "disk", "crew"],
   ...["maxStates", "maxCells", "maxDepth", "memory", "signal"],
 ];

@@ -1,0 +1,80 @@
+/**
+ * Names of processes in `parameters`. A reducer knows only numbers, so it would ignore `priority: { "web-0": 5 }`.
+ *
+ * A text that equals a name need not mean the process, and a reducer may read names itself. Only the protocol knows, so
+ * its `namesInParameters` decides:
+ *
+ * - In a place that it declares, a name becomes its number, and any other text is refused as misspelt.
+ * - In a parameter that it declares to have no names, a name is refused.
+ * - Anywhere else a name stays, since released programs may rely on that. The host gives a warning.
+ */
+import type { Protocol } from "../../../spec/protocol.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { HostError } from "../error.ts";
+import { findPlaces, type Mention, replaceNames, type WithNames } from "../parameter-names.ts";
+import { type WarningOptions, warn } from "../warnings.ts";
+import { numberOf } from "./names.ts";
+
+/** The same options, with names of processes in `parameters`. */
+export type WithNamedParameters<Options, V extends Vocabulary> = Omit<Options, "parameters"> & {
+  readonly parameters: NoInfer<WithNames<Partial<V["Parameters"]>>>;
+};
+
+/**
+ * The parameters with numbers in place of names.
+ *
+ * @param listed - the names or numbers of all processes
+ * @throws HostError `option`
+ */
+export function numberParameters(
+  protocol: Protocol,
+  given: unknown,
+  listed: readonly string[],
+  { onWarning }: WarningOptions,
+): unknown {
+  const parameters = replaceNames(protocol, given, (mention) => findNumber(mention, listed));
+  const names = listed.filter((name) => !isNumeral(name));
+  if (names.length === 0) return parameters;
+  const isRecord = Object(parameters) === parameters && !Array.isArray(parameters);
+  const parts = isRecord ? Object.entries(parameters as object) : [["", parameters] as const];
+  for (const [parameter, value] of parts) {
+    const places = findPlaces(protocol, parameter);
+    // Parameters that the protocol does not describe may themselves be an object by process.
+    const name = findName(places === null ? [parameter, value] : value, names);
+    if (name === undefined || places?.includes("text")) continue;
+    const error = describeUnread(protocol.name, parameter, name);
+    if (places?.length === 0) throw error;
+    warn(onWarning, error);
+  }
+  return parameters;
+}
+
+function findNumber({ parameter, name }: Mention, listed: readonly string[]): unknown {
+  if (listed.map(numberOf).includes(numberOf(name))) return numberOf(name);
+  // What an unknown number means is up to the algorithm.
+  if (typeof name === "number" || isNumeral(name)) return name;
+  const what = `parameters.${parameter} names ${JSON.stringify(name)}, which is no process`;
+  throw new HostError("option", `createElector: ${what}\nGive one of ${listed.join(", ")}.`);
+}
+
+function isNumeral(name: string): boolean {
+  return numberOf(name) === Number(name);
+}
+
+/** The first of these names that is a key or a text anywhere in a value. */
+function findName(value: unknown, names: readonly string[], seen: Set<unknown> = new Set()): string | undefined {
+  if (typeof value !== "object" || value === null) return names.find((name) => name === value);
+  if (seen.has(value)) return undefined;
+  seen.add(value);
+  const parts: readonly unknown[] = Object.entries(value).flat();
+  return parts.map((part) => findName(part, names, seen)).find((name) => name !== undefined);
+}
+
+function describeUnread(protocol: string, parameter: string, name: string): HostError {
+  const shown = JSON.stringify(name);
+  const path = parameter === "" || parameter === name ? "parameters" : `parameters.${parameter}`;
+  const what = `${path} has the name ${shown}, but ${protocol} knows processes only by their numbers`;
+  const key = /^[a-z_$][\w$]*$/i.test(parameter) ? parameter : JSON.stringify(parameter);
+  const remedy = `Write numberOf(${shown}), or add ${key}: "keys" or "values" to the protocol's namesInParameters. If the protocol wants the text, add ${key}: "text".`;
+  return new HostError("option", `createElector: ${what}\n${remedy}`);
+}
