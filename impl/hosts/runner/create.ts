@@ -1,4 +1,5 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { NamedRequest, NamedRunnerOptions } from "./named.ts";
 import { type RunnerOptions, readSettings } from "./options.ts";
 import { RunningProcess } from "./process.ts";
 
@@ -17,6 +18,12 @@ export interface Runner<V extends Vocabulary = Vocabulary> {
    * the next runner with that storage. From now on, errors go to `onWarning`.
    */
   stop(): Promise<void>;
+}
+
+/** One running process whose id is a text. */
+export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V> {
+  /** Gives the reducer a request, which may name processes by their texts. */
+  request(request: V["Request"] | NamedRequest<V["Request"]>): void;
 }
 
 /**
@@ -50,7 +57,14 @@ export interface Runner<V extends Vocabulary = Vocabulary> {
  * onText(runner.receive);
  * ```
  */
-export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V> {
+export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V>;
+/** Runs one process of a cluster whose ids are texts, such as `"web-0"`. */
+export function createRunner<V extends Vocabulary>(options: NamedRunnerOptions<V>): NamedRunner<V>;
+/** Takes the options of either kind, as a wrapper with the type `typeof createRunner` passes them on. */
+export function createRunner<V extends Vocabulary>(options: RunnerOptions<V> | NamedRunnerOptions<V>): NamedRunner<V>;
+/** The first signature again: `Parameters` and `ReturnType` read the last one. */
+export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V>;
+export function createRunner(options: RunnerOptions | NamedRunnerOptions): Runner {
   const running = new RunningProcess(readSettings(options as RunnerOptions));
   return {
     receive: (text) => running.receive(text),

@@ -8,6 +8,17 @@
  */
 export { HostError } from "../error.ts";
 export type { Arrival, Ask, Command, Hosted, Input, Meeting, Occurrence, Ring, Turn, Written } from "../interpreter.ts";
-export { createRunner, type Runner } from "./create.ts";
+export type { WithNames } from "../parameter-names.ts";
+export { createRunner, type NamedRunner, type Runner } from "./create.ts";
+export type {
+  NamedCluster,
+  NamedCommand,
+  NamedHosted,
+  NamedInput,
+  NamedLeadership,
+  NamedRequest,
+  NamedRunnerOptions,
+  NamedTurn,
+} from "./named.ts";
 export type { RunnerClock, RunnerOptions, RunnerStorage } from "./options.ts";
 export { boot, feed } from "./pure.ts";

@@ -7,6 +7,7 @@ import { type Kind, readOptions } from "../known-options.ts";
 import { mostTicks } from "../runner.ts";
 import { warn } from "../warnings.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
+import { warnOfStrangers } from "./strangers.ts";
 
 declare const setTimeout: ((then: () => void, ms: number) => unknown) | undefined;
 declare const clearTimeout: ((timeout: unknown) => void) | undefined;
@@ -88,6 +89,7 @@ export function readSettings(given: RunnerOptions): Settings {
   demandFunctions("clock", clock, ["now", "wait"]);
   // Our algorithms check their cluster here. The caller should get that error, and not `onError` later.
   protocol.init(cluster);
+  warnOfStrangers(options, cluster);
   checkTick(tickMs, Math.max(1, ...Object.values(protocol.timers(cluster)).map(mostTicks)));
   if (protocol.hostRequirements?.(cluster).needs.includes("highest epoch")) {
     const what = `in a runner, a new leader of ${protocol.name} can have a lower epoch than the last`;

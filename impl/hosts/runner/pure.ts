@@ -6,6 +6,7 @@ import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Hosted, Input, Turn } from "../interpreter.ts";
 import * as interpreter from "../interpreter.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
+import type { NamedCluster, NamedHosted, NamedInput, NamedTurn } from "./named.ts";
 
 /**
  * Starts a process, for the first time or after it has lost its state.
@@ -33,7 +34,22 @@ export function boot<V extends Vocabulary>(
   cluster: NoInfer<PartialCluster<V>>,
   incarnation: number,
   durable?: V["Durable"],
-): Turn<V> {
+): Turn<V>;
+/** Starts a process of a cluster whose ids are texts, such as `"web-0"`. */
+export function boot<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<NamedCluster<V>>,
+  incarnation: number,
+  durable?: V["Durable"],
+): NamedTurn<V>;
+/** The first signature again: `Parameters` and `ReturnType` read the last one. */
+export function boot<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V>>,
+  incarnation: number,
+  durable?: V["Durable"],
+): Turn<V>;
+export function boot(protocol: Protocol, cluster: object, incarnation: number, durable?: unknown): Turn | NamedTurn {
   if (!Number.isSafeInteger(incarnation)) {
     const remedy = "Give 1 at the first start, and a greater integer at each later start.";
     throw describeMistake("boot", `the incarnation is ${JSON.stringify(incarnation)}\n${remedy}`);
@@ -41,7 +57,12 @@ export function boot<V extends Vocabulary>(
   if (typeof Object(durable).then === "function") {
     throw describeMistake("boot", "the durable value is a promise\nAwait it first.");
   }
-  return interpreter.boot(readProtocol("boot", protocol), readCluster("boot", cluster), incarnation, durable);
+  return interpreter.boot(
+    readProtocol("boot", protocol),
+    readCluster("boot", cluster as PartialCluster),
+    incarnation,
+    durable,
+  );
 }
 
 /**
@@ -69,8 +90,26 @@ export function feed<V extends Vocabulary>(
   cluster: NoInfer<PartialCluster<V>>,
   hosted: NoInfer<Hosted<V>>,
   input: NoInfer<Input<V>>,
-): Turn<V> {
-  const whole = readCluster<V>("feed", cluster);
+): Turn<V>;
+/** Gives one input to a process of a cluster whose ids are texts, such as `"web-0"`. */
+export function feed<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<NamedCluster<V>>,
+  hosted: NoInfer<NamedHosted<V>>,
+  input: NoInfer<NamedInput<V>>,
+): NamedTurn<V>;
+/** The first signature again: `Parameters` and `ReturnType` read the last one. */
+export function feed<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V>>,
+  hosted: NoInfer<Hosted<V>>,
+  input: NoInfer<Input<V>>,
+): Turn<V>;
+export function feed(protocol: Protocol, cluster: object, state: object, given: object): Turn | NamedTurn {
+  // The interpreter only passes ids on, so it takes texts as it takes numbers.
+  const hosted = state as Hosted;
+  const input = given as Input;
+  const whole = readCluster("feed", cluster as PartialCluster);
   const mistake = findStateMistake(hosted) ?? findInputMistake(input, whole);
   if (mistake !== null) throw describeMistake("feed", mistake);
   return interpreter.feed(readProtocol("feed", protocol), whole, hosted, input);
