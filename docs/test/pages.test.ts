@@ -16,6 +16,7 @@ const guides = [
   "docs/reference/hosts/own-adapter.md",
   "docs/reference/hosts/may-lead.md",
   "docs/reference/hosts/processes.md",
+  "docs/reference/hosts/other-algorithms.md",
   "docs/reference/hosts/transports.md",
   "docs/reference/hosts/memory.md",
   "docs/reference/checker/own-proof.md",

@@ -120,7 +120,9 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect(unused).toEqual([]);
     expect(copy.epochs).toBeUndefined();
     expect(copy.protocol.name).toBe(`my-${algorithm}`);
-    expect(Object.keys(copy.protocol).sort()).toEqual(["durable", "init", "leadership", "name", "step", "timers"]);
+    const { namesInParameters, ...others } = copy.protocol;
+    expect(namesInParameters).toEqual(model.protocol.namesInParameters);
+    expect(Object.keys(others).sort()).toEqual(["durable", "init", "leadership", "name", "step", "timers"]);
   });
 
   test.each(algorithms)("the copy of %s runs without parameters as the original does", async (algorithm) => {
