@@ -39,4 +39,10 @@ export interface HostRequirements {
    * `{ ...raft, name: "mine", step }`, then does not inherit them.
    */
   readonly of?: string;
+  /**
+   * The built-in algorithm that the protocol is a copy of, such as `"raft"`. A host then follows its special rules for
+   * that algorithm, such as `mayLead: false` for Raft. These rules read some timers, fields and messages by name. If the
+   * protocol lacks one of them, the host throws at the start.
+   */
+  readonly like?: string;
 }

@@ -92,6 +92,7 @@ export type { History } from "./history.ts";
 export type { Capability, HostNeed, HostRequirements } from "./host-requirements.ts";
 export {
   type Field,
+  type MessageFields,
   type MessageTest,
   messageTest,
   natural,

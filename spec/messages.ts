@@ -9,6 +9,16 @@ export type MessageTest<V extends Vocabulary = Vocabulary> = (
 /** Whether a value is valid in a field of a message. */
 export type Field = (value: unknown, cluster: Pick<Cluster, "processes">) => boolean;
 
+/**
+ * A test for each field of each message. Write `messageTest<V>({ … } satisfies MessageFields<V>)`, and the compiler
+ * reports a field or a message that you have added to the type and not to the test.
+ */
+export type MessageFields<V extends Vocabulary> = {
+  readonly [Message in Extract<V["Message"], { readonly type: string }> as Message["type"]]: {
+    readonly [Name in keyof Message as Exclude<Name, "type">]: Field;
+  };
+};
+
 /** An integer from 0 to 2^53 - 1. */
 export const natural: Field = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 

@@ -3,7 +3,7 @@ import type { Epochs } from "./epochs.ts";
 import type { PlainState } from "./plain-state.ts";
 import type { Protocol } from "./protocol.ts";
 import type { Symmetry } from "./symmetry.ts";
-import type { Configuration, ProcessId, Vocabulary } from "./vocabulary.ts";
+import type { Cluster, Configuration, ProcessId, Vocabulary } from "./vocabulary.ts";
 
 /** A protocol with its claims: the input of the model checker. */
 export interface Model<V extends Vocabulary = Vocabulary> {
@@ -39,6 +39,13 @@ export interface Model<V extends Vocabulary = Vocabulary> {
   readonly symmetry?: Symmetry<V>;
   /** Where epochs occur in values. Declare it only if nothing but the differences between epochs matters. */
   readonly epochs?: Epochs<V>;
+  /**
+   * Where epochs occur in the durable value. With it, a host lets epochs begin with the clock, so that they rise even if
+   * all disks are lost. It takes the place of `epochs` in a host, and promises nothing: the model checker never reads it.
+   */
+  readonly hostEpochs?: Epochs<V>;
+  /** Whether a value from the network is a message of the protocol. `createElector` uses it unless you pass another test. */
+  isMessage?(cluster: Cluster<V>, value: unknown): boolean;
   /** How a state becomes plain data and back. Declare it only if states are not plain data, such as instances of a class. */
   readonly plainState?: PlainState<V>;
 }

@@ -49,6 +49,7 @@ export function encodeProtocol(protocol: Protocol, plain: PlainState): Protocol 
     leadership: (cluster, data) => protocol.leadership(cluster, plain.decode(data)),
     timers: (cluster) => protocol.timers(cluster),
     ...(protocol.hostRequirements && { hostRequirements: protocol.hostRequirements.bind(protocol) }),
+    ...(protocol.completeParameters && { completeParameters: protocol.completeParameters.bind(protocol) }),
   };
 }
 

@@ -63,6 +63,11 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    * time and on the order of the processes. The model checker does not read it.
    */
   hostRequirements?(cluster: Cluster<V>): HostRequirements;
+  /**
+   * Adds the defaults to some of the parameters, or to `null`. Hosts and the model checker call it before they give the
+   * parameters to any other function. `defineAlgorithm` writes it for you.
+   */
+  completeParameters?(given: unknown): unknown;
 }
 
 /** A cluster that may leave out its parameters, or some of them. */

@@ -22,6 +22,7 @@ test("The package has an entry for the contract, two for each algorithm, one for
     "interregnum",
     ...algorithms.flatMap((name) => [`interregnum/${name}`, `interregnum/${name}/model`]),
     ...hosts.map((name) => `interregnum/hosts/${name}`),
+    "interregnum/define",
     "interregnum/foreign",
     "interregnum/model",
     "interregnum/model/threads",
@@ -102,6 +103,7 @@ const explored = /^(spec|impl)\/(?!hosts\/)|^node_modules\/ts-pattern\//;
 const allowed: Readonly<Record<string, RegExp>> = {
   interregnum: /^spec\//,
   "interregnum/proof": /^spec\//,
+  "interregnum/define": /^spec\/|^impl\/algorithms\/[^/]+$/,
   "interregnum/foreign": /^(spec|model\/(checker|foreign))\//,
   "interregnum/model": /^(spec|model\/checker)\//,
   "interregnum/model/threads": /^(spec|model\/checker)\//,

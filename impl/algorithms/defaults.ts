@@ -13,13 +13,30 @@ export interface Defaulted<V extends Vocabulary> extends Protocol<V> {
 export function withDefaults<V extends Vocabulary>(definition: Defaulted<V>): ProtocolWithDefaults<V> {
   const { defaults, notFilled: _, ...rest } = definition;
   const bare: Protocol<V> = { ...rest, init: (cluster, durable) => rest.init(cluster, durable ?? undefined) };
-  return defaults === undefined ? bare : supplyDefaults(bare, createCompletion(definition));
+  return defaults === undefined ? bare : supplyDefaults(bare, createFilling(definition));
 }
 
-type Completion<V extends Vocabulary> = (cluster: PartialCluster<V>) => Cluster<V>;
+type Values = Readonly<Record<string, unknown>>;
 
-function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, complete: Completion<V>): Protocol<V> {
-  const { init, step, leadership, timers, hostRequirements } = protocol;
+/** What a protocol does with the parameters that it gets. */
+interface Filling {
+  /** Returns `null` if a default would take the place of a misspelt parameter. */
+  fill(given: unknown): Values | null;
+  /** Names that parameter, and the remedy. */
+  findMistake(given: unknown): string;
+}
+
+function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, { fill, findMistake }: Filling): Protocol<V> {
+  const { name, init, step, leadership, timers, hostRequirements } = protocol;
+
+  /** A complete cluster is returned as it is, so that a step allocates nothing for it. */
+  function complete(cluster: PartialCluster<V>): Cluster<V> {
+    // Programs call `timers()` without a cluster where the timers are fixed.
+    const given = cluster?.parameters;
+    const parameters = fill(given) ?? refuse(protocol, findMistake(given));
+    return parameters === given ? (cluster as Cluster<V>) : { ...cluster, parameters };
+  }
+
   return {
     ...protocol,
     init: (cluster, durable) => init(complete(cluster), durable),
@@ -27,27 +44,31 @@ function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, complete: C
     leadership: (cluster, state) => leadership(complete(cluster), state),
     timers: (cluster) => timers(complete(cluster)),
     ...(hostRequirements && { hostRequirements: (cluster) => hostRequirements(complete(cluster)) }),
+    completeParameters(given) {
+      // A wrapper with another name, as in `{ ...raft, name, step }`, may have defaults of its own.
+      if (this.name !== name) return given;
+      // `init` refuses a misspelt parameter.
+      return fill(given) ?? given;
+    },
   };
 }
 
-/** A complete cluster is returned as it is, so that a step allocates nothing for it. */
-function createCompletion<V extends Vocabulary>(definition: Defaulted<V>): Completion<V> {
-  const defaults = definition.defaults as Readonly<Record<string, unknown>>;
+function createFilling<V extends Vocabulary>(definition: Defaulted<V>): Filling {
+  const defaults = definition.defaults as Values;
   const notFilled = (definition.notFilled ?? []) as readonly string[];
   const filled = Object.keys(defaults).filter((key) => !notFilled.includes(key));
   const known = [...filled, ...notFilled];
-  return (cluster) => {
-    // Programs call `timers()` without a cluster where the timers are fixed.
-    const given = cluster?.parameters as typeof defaults | null | undefined;
-    if (given === undefined || given === null) return { ...cluster, parameters: defaults };
-    if (filled.every((key) => given[key] !== undefined)) return cluster as Cluster<V>;
-    // A default must not take the place of a misspelt parameter.
-    const unknown = Object.keys(given).find((key) => !known.includes(key));
-    if (unknown !== undefined) {
-      refuse(definition, `there is no parameter ${unknown}\nGive an object with some of: ${known.join(", ")}.`);
-    }
-    const values = filled.map((key) => [key, given[key] ?? defaults[key]]);
-    return { ...cluster, parameters: { ...given, ...Object.fromEntries(values) } };
+  const findUnknown = (given: Values): string | undefined => Object.keys(given).find((key) => !known.includes(key));
+  return {
+    fill(given: Values | null | undefined) {
+      if (given === undefined || given === null) return defaults;
+      if (filled.every((key) => given[key] !== undefined)) return given;
+      if (findUnknown(given) !== undefined) return null;
+      const values = filled.map((key) => [key, given[key] ?? defaults[key]]);
+      return { ...given, ...Object.fromEntries(values) };
+    },
+    findMistake: (given: Values) =>
+      `there is no parameter ${findUnknown(given)}\nGive an object with some of: ${known.join(", ")}.`,
   };
 }
 

@@ -1,30 +1,52 @@
-/** Stands between a user's host and each of our reducers: it checks the input of `init`, and fills in defaults. */
+/** Stands between a user's host and each of our reducers, and their copies: it checks the input of `init`, and fills in defaults. */
 import type { Protocol, ProtocolWithDefaults } from "../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
 import { findClusterMistake, type ListUse } from "./check-cluster.ts";
 import { type Defaulted, refuse, withDefaults } from "./defaults.ts";
 
 /** A reducer that may rely on a right and complete cluster, and what that means for it. */
-interface Definition<V extends Vocabulary> extends Defaulted<V> {
+export interface AlgorithmDefinition<V extends Vocabulary> extends Defaulted<V> {
+  /** What the reducer reads from the list of processes. `init` refuses a list with which that cannot work. */
   readonly usesList: readonly ListUse[];
 }
 
-/** The protocol that is exported and explored. Its `init` throws a RangeError that says what to change. */
-export function defineAlgorithm<V extends Vocabulary>(definition: Definition<V>): ProtocolWithDefaults<V> {
+/**
+ * Makes a protocol that fills in its default parameters, and checks its cluster and its stored state.
+ *
+ * @remarks
+ * Its `init` throws a RangeError that says what to change.
+ *
+ * @example
+ * ```ts
+ * import { defineAlgorithm } from "interregnum/define";
+ *
+ * const appointed = defineAlgorithm({
+ *   name: "appointed",
+ *   init: ({ parameters }) => parameters,
+ *   step: (_cluster, state) => [state],
+ *   durable: () => null,
+ *   leadership: () => ({ leader: 1 }),
+ *   timers: () => ({}),
+ *   usesList: ["places"],
+ *   defaults: { greeting: "hello" },
+ * });
+ * appointed.init({ self: 1, processes: [1, 2] }); // { greeting: "hello" }
+ * ```
+ */
+export function defineAlgorithm<V extends Vocabulary>(definition: AlgorithmDefinition<V>): ProtocolWithDefaults<V> {
   const { usesList, ...bare } = definition;
   // The build does not check types, so it would fail below without naming the field.
-  if (usesList === undefined) throw new TypeError(`${bare.name} needs the field usesList: see check-cluster.ts`);
+  if (usesList === undefined) throw new TypeError(`${bare.name} needs the field usesList: see the type ListUse`);
   const protocol: Protocol<V> = withDefaults(bare);
 
   function init(cluster: Cluster<V>, durable?: V["Durable"]): V["State"] {
     const mistake = findClusterMistake(cluster, usesList) ?? findMisplaced(cluster, bare.defaults);
     if (mistake !== null) refuse(protocol, mistake);
     const first = protocol.init(cluster);
-    if (isEmpty(durable)) return first;
-    if (!isStoredBy(protocol, cluster, protocol.durable(first), durable)) {
-      const remedy = "Give that value itself. Await a promise, take it out of a row, and read a text with JSON.parse.";
-      refuse(protocol, `the stored state is not what durable() has returned\n${remedy}`);
-    }
+    if (durable === undefined || durable === null) return first;
+    const stored = protocol.durable(first);
+    if (isEmpty(durable, stored)) return first;
+    checkStored(protocol, cluster, stored, durable);
     return protocol.init(cluster, durable);
   }
   const mayHaveTextAsSelf = usesList.every((use) => use === "numbers");
@@ -46,29 +68,46 @@ function findMisplaced({ parameters, ...others }: Cluster, defaults: unknown): s
   return misplaced === undefined ? null : `the cluster has ${misplaced}\nGive { self, processes, parameters }.`;
 }
 
-/** Whether this is what an empty storage gives: `undefined`, `null`, `false`, `""` or `{}`. */
-function isEmpty(durable: unknown): boolean {
-  if (durable === undefined || durable === null || durable === false || durable === "") return true;
-  return durable.constructor === Object && Object.keys(durable).length === 0;
+/**
+ * Whether this is what an empty storage gives: `false`, `""` or `{}`. A changed copy may store such a value itself.
+ *
+ * @param first - what the process stores at its first start
+ */
+function isEmpty(given: unknown, first: unknown): boolean {
+  if (typeof given === "boolean" || typeof given === "string") return !given && typeof first !== typeof given;
+  return isEmptyObject(given) && !isEmptyObject(first);
+}
+
+function isEmptyObject(value: unknown): boolean {
+  return typeof value === "object" && value?.constructor === Object && Object.keys(value).length === 0;
 }
 
 /**
- * Whether a process can have stored this value. From another one it would read nothing, and forget its votes.
+ * Throws unless a process can have stored this value. From another one it would read nothing, and forget its votes.
  *
  * @param first - what it stores at its first start
  */
-function isStoredBy<V extends Vocabulary>(
+function checkStored<V extends Vocabulary>(
   protocol: Protocol<V>,
   cluster: Cluster<V>,
   first: V["Durable"],
   given: V["Durable"],
-): boolean {
-  // A process that stores nothing ignores what it gets.
-  if (first === null) return true;
-  if (typeof first !== "object" || typeof given !== "object") return typeof first === typeof given;
-  try {
-    return Object.keys(Object(protocol.durable(protocol.init(cluster, given)))).some((key) => key in Object(given));
-  } catch {
-    return false;
+): void {
+  function refuseStored(detail = ""): never {
+    const remedy = "Give that value itself. Await a promise, take it out of a row, and read a text with JSON.parse.";
+    refuse(protocol, `the stored state is not what durable() has returned\n${remedy}${detail}`);
   }
+  // A process that stores nothing ignores what it gets.
+  if (first === null || first === undefined) return;
+  if (typeof first !== typeof given) refuseStored();
+  if (typeof first !== "object") return;
+  let keys: readonly string[];
+  try {
+    keys = Object.keys(Object(protocol.durable(protocol.init(cluster, given))));
+  } catch (error) {
+    // If a changed copy cannot restart at all, this throws its own error.
+    protocol.init(cluster, first);
+    refuseStored(` If you did, correct init, which throws ${String(error)}`);
+  }
+  if (keys.length > 0 && !keys.some((key) => key in Object(given))) refuseStored();
 }

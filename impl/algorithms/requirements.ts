@@ -63,8 +63,8 @@ export function tokenRing({ parameters }: Cluster<TokenRing>): HostRequirements 
 
 /** What a process must hold back after a restart, since a leader may still count on its answers from before. */
 export interface StartRule {
-  /** After this many ticks without answers, a leader has stepped down. */
-  readonly ticks: number;
+  /** When this timer has run out without answers, a leader has stepped down. */
+  readonly timer: string;
   /** A key if this message asks for help to lead, and otherwise `null`. It replaces an earlier message with that key. */
   findPlea(from: ProcessId, message: Readonly<Record<string, unknown>>): string | null;
 }
@@ -83,32 +83,65 @@ export interface Traits {
   readonly hasRounds?: true;
   /** Present if its leader steps down without a majority. */
   readonly startRule?: StartRule;
+  /** A process that finds anything on its disk behaves as after a restart. So its epochs cannot begin with the clock. */
+  readonly cannotSkip?: true;
+  /** What the hosts read for these traits. A copy with `like` must still have it: see `hosts/likeness.ts`. */
+  readonly reads?: Marks;
+}
+
+/** Names in an algorithm. */
+export interface Marks {
+  readonly timers?: readonly string[];
+  /** Fields of the first state. */
+  readonly fields?: readonly string[];
+  readonly parameters?: readonly string[];
+  /** Types of messages that a first election sends, each followed by fields. */
+  readonly messages?: readonly (readonly [type: string, ...fields: string[]])[];
+  /** The same, if the parameter `preVote` is on. */
+  readonly withPreVotes?: Marks["messages"];
 }
 
 const traits: Readonly<Record<string, Traits>> = {
-  raft: { canAbstain: true },
+  raft: { canAbstain: true, reads: { timers: ["election"], messages: [["AppendEntries", "term"]] } },
   "raft-production": {
     canAbstain: true,
     offersPreVotes: true,
     hasLearners: true,
     startRule: {
-      ticks: 3,
+      timer: "quorum",
       // To answer several candidates at once would split the vote. A successor that the leader has chosen need not wait.
       findPlea: (_from, { type, disruptsLeader }) =>
         type === "RequestPreVote" || (type === "RequestVote" && disruptsLeader !== true) ? "vote" : null,
     },
+    reads: {
+      timers: ["election", "silence", "quorum"],
+      fields: ["role", "leader", "term", "votedFor"],
+      parameters: ["preVote", "leaderLease", "priority", "learners", "witnesses"],
+      messages: [
+        ["RequestVote", "term"],
+        ["AppendEntries", "term"],
+      ],
+      withPreVotes: [["RequestPreVote"]],
+    },
   },
-  paxos: { storesDecision: true },
-  "omni-paxos": { hasRounds: true },
+  paxos: { storesDecision: true, reads: { parameters: ["quorums"] } },
+  "omni-paxos": { hasRounds: true, cannotSkip: true },
+  viewstamped: { cannotSkip: true },
   zookeeper: {
     startRule: {
-      ticks: 3,
+      timer: "patience",
       findPlea: (from, { type }) => (type === "leaderInfo" || type === "followerInfo" ? `${type} ${from}` : null),
     },
+    reads: { timers: ["patience"], messages: [["leaderInfo"], ["followerInfo"]] },
   },
 };
 
-/** The traits of the algorithm that has these requirements. A user's protocol has none. */
-export function findTraits({ of = "" }: HostRequirements): Traits {
-  return Object.hasOwn(traits, of) ? traits[of]! : {};
+/** The algorithms for which the hosts have special rules. A copy of one of these names it in `like`. */
+export function listWithTraits(): readonly string[] {
+  return Object.keys(traits);
+}
+
+/** The traits of the algorithm that has these requirements. A user's protocol has none, unless it is like one of ours. */
+export function findTraits({ of = "", like = of }: HostRequirements): Traits {
+  return Object.hasOwn(traits, like) ? traits[like]! : {};
 }

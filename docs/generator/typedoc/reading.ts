@@ -20,6 +20,7 @@ const pagesOfEntries: Readonly<Record<string, readonly string[]>> = {
   "interregnum/hosts/runner": ["guides/import-a-reducer.md", "reference/hosts/own-host.md"],
   "interregnum/model": ["guides/check-a-protocol.md", "reference/checker/verdicts.md"],
   "interregnum/model/threads": ["reference/checker/large-models.md"],
+  "interregnum/define": ["reference/checker/protocols.md"],
   "interregnum/foreign": ["reference/checker/other-languages.md"],
   "interregnum/proof": ["reference/checker/own-proof.md"],
   "interregnum/testing": ["guides/test-your-lock.md", "reference/testing/README.md"],

@@ -4,6 +4,7 @@
  * @module interregnum/bully/model
  */
 import { bullyClaims } from "../../../spec/algorithms/bully/claims.ts";
+import { isBullyMessage } from "../../../spec/algorithms/bully/messages.ts";
 import type { Bully } from "../../../spec/algorithms/bully/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { bully } from "./bully.ts";
@@ -20,4 +21,9 @@ export {
 export { bullyMessagesMax } from "../../../spec/algorithms/bully/message-bounds.ts";
 
 /** The Bully algorithm with its claims. */
-export const bullyModel: Model<Bully> = { protocol: bully, claims: bullyClaims, parameters: null };
+export const bullyModel: Model<Bully> = {
+  protocol: bully,
+  claims: bullyClaims,
+  isMessage: isBullyMessage,
+  parameters: null,
+};

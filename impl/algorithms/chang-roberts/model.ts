@@ -6,6 +6,7 @@
 
 import { changRobertsClaims } from "../../../spec/algorithms/chang-roberts/claims.ts";
 import type { ChangRoberts } from "../../../spec/algorithms/chang-roberts/vocabulary.ts";
+import { isChangRobertsMessage } from "../../../spec/algorithms/ring/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { falling } from "../ring/arrangements.ts";
 import { changRoberts, changRobertsDefaults } from "./chang-roberts.ts";
@@ -32,6 +33,7 @@ export {
 export const changRobertsModel: Model<ChangRoberts> = {
   protocol: changRoberts,
   claims: changRobertsClaims,
+  isMessage: isChangRobertsMessage,
   parameters: changRobertsDefaults,
   configurations: (size, parameters) => [{ processes: falling(size), parameters }],
 };

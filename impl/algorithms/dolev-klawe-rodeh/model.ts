@@ -6,6 +6,7 @@
 
 import { dolevKlaweRodehClaims } from "../../../spec/algorithms/dolev-klawe-rodeh/claims.ts";
 import type { DolevKlaweRodeh } from "../../../spec/algorithms/dolev-klawe-rodeh/vocabulary.ts";
+import { isDolevKlaweRodehMessage } from "../../../spec/algorithms/ring/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { alternating } from "../ring/arrangements.ts";
 import { dolevKlaweRodeh } from "./dolev-klawe-rodeh.ts";
@@ -24,6 +25,7 @@ export { announcementMessages, dolevKlaweRodehMessagesAtMost } from "../../../sp
 export const dolevKlaweRodehModel: Model<DolevKlaweRodeh> = {
   protocol: dolevKlaweRodeh,
   claims: dolevKlaweRodehClaims,
+  isMessage: isDolevKlaweRodehMessage,
   parameters: null,
   configurations: (size, parameters) => [{ processes: alternating(size), parameters }],
 };

@@ -4,6 +4,7 @@
  * @module interregnum/garcia-molina/model
  */
 import { garciaMolinaClaims } from "../../../spec/algorithms/garcia-molina/claims.ts";
+import { isGarciaMolinaMessage } from "../../../spec/algorithms/garcia-molina/messages.ts";
 import type { GarciaMolina } from "../../../spec/algorithms/garcia-molina/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { garciaMolina } from "./garcia-molina.ts";
@@ -20,5 +21,6 @@ export {
 export const garciaMolinaModel: Model<GarciaMolina> = {
   protocol: garciaMolina,
   claims: garciaMolinaClaims,
+  isMessage: isGarciaMolinaMessage,
   parameters: null,
 };

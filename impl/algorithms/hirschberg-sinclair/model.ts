@@ -6,6 +6,7 @@
 
 import { hirschbergSinclairClaims } from "../../../spec/algorithms/hirschberg-sinclair/claims.ts";
 import type { HirschbergSinclair } from "../../../spec/algorithms/hirschberg-sinclair/vocabulary.ts";
+import { isHirschbergSinclairMessage } from "../../../spec/algorithms/ring/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { alternating } from "../ring/arrangements.ts";
 import { hirschbergSinclair } from "./hirschberg-sinclair.ts";
@@ -26,6 +27,7 @@ export {
 export const hirschbergSinclairModel: Model<HirschbergSinclair> = {
   protocol: hirschbergSinclair,
   claims: hirschbergSinclairClaims,
+  isMessage: isHirschbergSinclairMessage,
   parameters: null,
   configurations: (size, parameters) => [{ processes: alternating(size), parameters }],
 };

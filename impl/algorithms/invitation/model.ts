@@ -4,6 +4,7 @@
  * @module interregnum/invitation/model
  */
 import { invitationClaims } from "../../../spec/algorithms/invitation/claims.ts";
+import { isInvitationMessage } from "../../../spec/algorithms/invitation/messages.ts";
 import type { Invitation } from "../../../spec/algorithms/invitation/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { invitationEpochs } from "./epochs.ts";
@@ -29,6 +30,7 @@ export {
 export const invitationModel: Model<Invitation> = {
   protocol: invitation,
   claims: invitationClaims,
+  isMessage: isInvitationMessage,
   parameters: null,
   bounds: { counter: ({ counter }) => counter },
   epochs: invitationEpochs,

@@ -6,6 +6,7 @@
 
 import { itaiRodehClaimsWith } from "../../../spec/algorithms/itai-rodeh/claims.ts";
 import type { ItaiRodeh, ItaiRodehParameters } from "../../../spec/algorithms/itai-rodeh/vocabulary.ts";
+import { isItaiRodehMessage } from "../../../spec/algorithms/ring/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { itaiRodehEpochs } from "./epochs.ts";
 import { itaiRodeh, itaiRodehDefaults } from "./itai-rodeh.ts";
@@ -29,6 +30,7 @@ export function itaiRodehModelWith(parameters: ItaiRodehParameters): Model<ItaiR
   return {
     protocol: itaiRodeh,
     claims: itaiRodehClaimsWith(parameters),
+    isMessage: isItaiRodehMessage,
     parameters,
     bounds: { round: (state) => ("round" in state ? state.round : 0) },
     ...(parameters.rounds ? { epochs: itaiRodehEpochs } : {}),

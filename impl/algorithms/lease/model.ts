@@ -4,6 +4,7 @@
  * @module interregnum/lease/model
  */
 import { leaseClaims } from "../../../spec/algorithms/lease/claims.ts";
+import { isLeaseMessage } from "../../../spec/algorithms/lease/messages.ts";
 import type { Lease, LeaseState } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { leaseEpochs } from "./epochs.ts";
@@ -28,6 +29,7 @@ export {
 export const leaseModel: Model<Lease> = {
   protocol: lease,
   claims: leaseClaims,
+  isMessage: isLeaseMessage,
   parameters: null,
   bounds: { epoch: greatestNumber },
   epochs: leaseEpochs,

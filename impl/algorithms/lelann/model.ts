@@ -6,6 +6,7 @@
 
 import { leLannClaims } from "../../../spec/algorithms/lelann/claims.ts";
 import type { LeLann } from "../../../spec/algorithms/lelann/vocabulary.ts";
+import { isLeLannMessage } from "../../../spec/algorithms/ring/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { falling } from "../ring/arrangements.ts";
 import { leLann } from "./lelann.ts";
@@ -17,6 +18,7 @@ export { leLannMessagesAtMost } from "../../../spec/algorithms/ring/message-boun
 export const leLannModel: Model<LeLann> = {
   protocol: leLann,
   claims: leLannClaims,
+  isMessage: isLeLannMessage,
   parameters: null,
   configurations: (size, parameters) => [{ processes: falling(size), parameters }],
 };

@@ -5,6 +5,7 @@
  */
 
 import { omniPaxosClaims } from "../../../spec/algorithms/omni-paxos/claims.ts";
+import { isOmniPaxosMessage } from "../../../spec/algorithms/omni-paxos/messages.ts";
 import type { OmniPaxos } from "../../../spec/algorithms/omni-paxos/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { omniPaxosEpochs } from "./epochs.ts";
@@ -32,6 +33,7 @@ export {
 export const omniPaxosModel: Model<OmniPaxos> = {
   protocol: omniPaxos,
   claims: omniPaxosClaims,
+  isMessage: isOmniPaxosMessage,
   parameters: omniPaxosDefaults,
   bounds: { ballot: ({ ballot }) => ballot },
   epochs: omniPaxosEpochs,

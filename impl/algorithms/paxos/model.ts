@@ -5,6 +5,7 @@
  */
 
 import { paxosClaims } from "../../../spec/algorithms/paxos/claims.ts";
+import { isPaxosMessage } from "../../../spec/algorithms/paxos/messages.ts";
 import type { Paxos } from "../../../spec/algorithms/paxos/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { configurations, highestBallot, usualParameters } from "../synod/clusters.ts";
@@ -39,6 +40,7 @@ export {
 export const paxosModel: Model<Paxos> = {
   protocol: paxos,
   claims: paxosClaims,
+  isMessage: isPaxosMessage,
   parameters: usualParameters,
   configurations,
   bounds: { epoch: ({ epoch }) => epoch, ballot: ({ synod: instance }) => highestBallot(instance) },

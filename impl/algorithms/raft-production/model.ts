@@ -6,6 +6,7 @@
 
 import { emptyLog } from "../../../spec/algorithms/raft/vocabulary.ts";
 import { raftProductionClaims } from "../../../spec/algorithms/raft-production/claims.ts";
+import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
 import type { ProductionParameters, RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId } from "../../../spec/vocabulary.ts";
@@ -33,6 +34,7 @@ export function raftProductionModelWith(options: Partial<ProductionParameters>):
   return {
     protocol: raftProduction,
     claims: raftProductionClaims,
+    isMessage: isRaftProductionMessage,
     parameters,
     bounds: { term: ({ term }) => term },
     requests,

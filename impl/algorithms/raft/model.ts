@@ -5,6 +5,7 @@
  */
 
 import { raftClaims } from "../../../spec/algorithms/raft/claims.ts";
+import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { emptyLog, type Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { raftEpochs } from "./epochs.ts";
@@ -35,6 +36,7 @@ export {
 export const raftModel: Model<Raft> = {
   protocol: raft,
   claims: raftClaims,
+  isMessage: isRaftMessage,
   parameters: raftDefaults,
   bounds: { term: ({ term }) => term },
   requests: (process, { parameters }) => {

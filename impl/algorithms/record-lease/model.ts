@@ -5,6 +5,7 @@
  */
 
 import { recordLeaseClaims } from "../../../spec/algorithms/record-lease/claims.ts";
+import { isRecordLeaseMessage } from "../../../spec/algorithms/record-lease/messages.ts";
 import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { recordLeaseEpochs } from "./epochs.ts";
@@ -31,6 +32,7 @@ export {
 export const recordLeaseModel: Model<RecordLease> = {
   protocol: recordLease,
   claims: recordLeaseClaims,
+  isMessage: isRecordLeaseMessage,
   parameters: { ...recordLeaseDefaults, versions: Math.min(recordLeaseDefaults.versions, 12) },
   bounds: { epoch: greatestEpoch },
   epochs: recordLeaseEpochs,

@@ -5,6 +5,7 @@
  */
 
 import { stollerClaims } from "../../../spec/algorithms/stoller/claims.ts";
+import { isStollerMessage } from "../../../spec/algorithms/stoller/messages.ts";
 import type { Stoller } from "../../../spec/algorithms/stoller/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { stollerEpochs } from "./epochs.ts";
@@ -31,6 +32,7 @@ export {
 export const stollerModel: Model<Stoller> = {
   protocol: stoller,
   claims: stollerClaims,
+  isMessage: isStollerMessage,
   parameters: null,
   bounds: { held: ({ held }) => held },
   epochs: stollerEpochs,

@@ -4,6 +4,7 @@
  * @module interregnum/synod/model
  */
 
+import { isSynodMessage } from "../../../spec/algorithms/paxos/messages.ts";
 import { synodClaims } from "../../../spec/algorithms/synod/claims.ts";
 import type { Synod } from "../../../spec/algorithms/synod/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -38,6 +39,7 @@ export {
 export const synodModel: Model<Synod> = {
   protocol: synod,
   claims: synodClaims,
+  isMessage: isSynodMessage,
   parameters: usualParameters,
   configurations,
   bounds: { ballot: highestBallot },

@@ -4,6 +4,7 @@
  * @module interregnum/token-ring/model
  */
 
+import { isTokenRingMessage } from "../../../spec/algorithms/ring/messages.ts";
 import { tokenRingClaimsWith } from "../../../spec/algorithms/token-ring/claims.ts";
 import type { TokenRing, TokenRingParameters } from "../../../spec/algorithms/token-ring/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -34,6 +35,7 @@ export function tokenRingModelWith(parameters: TokenRingParameters): Model<Token
   return {
     protocol: tokenRing,
     claims: tokenRingClaimsWith(parameters),
+    isMessage: isTokenRingMessage,
     parameters,
     bounds: { generation: ({ generation }) => generation },
     ...(parameters.generations ? { epochs: tokenRingEpochs } : {}),

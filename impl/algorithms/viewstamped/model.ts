@@ -5,6 +5,7 @@
  */
 
 import { viewstampedClaims } from "../../../spec/algorithms/viewstamped/claims.ts";
+import { isViewstampedMessage } from "../../../spec/algorithms/viewstamped/messages.ts";
 import type { Viewstamped } from "../../../spec/algorithms/viewstamped/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { viewstampedEpochs } from "./epochs.ts";
@@ -36,6 +37,7 @@ export { type ViewstampedCommit, viewstampedCommits } from "../../../spec/algori
 export const viewstampedModel: Model<Viewstamped> = {
   protocol: viewstamped,
   claims: viewstampedClaims,
+  isMessage: isViewstampedMessage,
   bounds: {
     view: ({ view }) => view,
     log: (state) => (state.status === "recovering" ? 0 : state.operations.length),

@@ -5,6 +5,7 @@
  */
 
 import { zookeeperClaims } from "../../../spec/algorithms/zookeeper/claims.ts";
+import { isZookeeperMessage } from "../../../spec/algorithms/zookeeper/messages.ts";
 import { noTransaction, type Zookeeper } from "../../../spec/algorithms/zookeeper/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { zookeeperEpochs } from "./epochs.ts";
@@ -34,6 +35,7 @@ export {
 export const zookeeperModel: Model<Zookeeper> = {
   protocol: zookeeper,
   claims: zookeeperClaims,
+  isMessage: isZookeeperMessage,
   parameters: zookeeperDefaults,
   bounds: { epoch: ({ acceptedEpoch }) => acceptedEpoch, round: ({ round }) => round },
   requests: (process, { parameters }) => {

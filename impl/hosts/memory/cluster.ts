@@ -1,4 +1,5 @@
 import type { Model } from "../../../spec/model.ts";
+import { fillParameters } from "../../../spec/parameters.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
 import { hostAlgorithm } from "../as-checked.ts";
@@ -6,6 +7,7 @@ import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
+import { checkCopy } from "../likeness.ts";
 import { describeLacks, findRequirements } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
@@ -16,7 +18,10 @@ import { MemoryProcess } from "./process.ts";
 /** The options of a cluster in memory. */
 export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
   /** The algorithm: a model of this package, or your own. */
-  readonly algorithm: Pick<Model<V>, "protocol" | "parameters" | "configurations" | "epochs" | "plainState">;
+  readonly algorithm: Pick<
+    Model<V>,
+    "protocol" | "parameters" | "configurations" | "epochs" | "hostEpochs" | "plainState"
+  >;
   /** The number of processes: an integer of at least 1. */
   readonly size: number;
   /** The seed: an integer of at least 0, 0 by default. The same seed gives the same run. */
@@ -264,10 +269,11 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const anyOptions = options as unknown as MemoryOptions<Vocabulary>;
   const anyAlgorithm = hostAlgorithm(algorithm as unknown as Model);
-  const parameters = options.parameters ?? algorithm.parameters ?? null;
+  const parameters = fillParameters(algorithm.protocol, options.parameters ?? algorithm.parameters ?? null);
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };
+  checkCopy(anyAlgorithm, cluster);
   checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
   const requirements = findRequirements(anyAlgorithm, cluster);
   const lacks = describeLacks(anyAlgorithm.protocol.name, requirements);

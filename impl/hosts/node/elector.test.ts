@@ -163,7 +163,7 @@ describe("an elector is refused", () => {
     ["option", { queueMost: 0.5 }, /queueMost is 0.5/],
     ["option", { cluster: "" }, /cluster is empty/],
     ["option", { dataDir: "" }, /dataDir is missing/],
-    ["option", { isMessage: undefined }, /isMessage is missing/],
+    ["option", { algorithm: { protocol: raftModel.protocol }, isMessage: undefined }, /isMessage is missing/],
     ["address", { processes: { 1: "127.0.0.1:7001", 2: "7002" } }, /address of process 2 is “7002”/],
     ["address", { processes: { 1: "127.0.0.1:70010", 2: "[::1]:7002" } }, /70010/],
     ["insecure", { processes: { 1: "127.0.0.1:7001", 2: "10.0.0.2:7002" } }, /10\.0\.0\.2:7002 can be reached/],

@@ -1,3 +1,4 @@
+import { fillParameters } from "../../../spec/parameters.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findTraits } from "../../algorithms/requirements.ts";
@@ -66,7 +67,7 @@ export class Member {
     const { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters } = checked;
     const { transport, storage, mayLoadAgain, createLog } = services;
     const { algorithm } = options;
-    const parameters = options.parameters ?? algorithm.parameters ?? null;
+    const parameters = fillParameters(algorithm.protocol, options.parameters);
     this.id = id;
     this.#options = options;
     this.#errors = errors;
@@ -90,7 +91,7 @@ export class Member {
       failed: (error) => this.#end(error),
       warn: errors.warn,
     });
-    this.#restraint = new Restraint(findTraits(requirements).startRule ?? null);
+    this.#restraint = new Restraint(findTraits(requirements).startRule ?? null, this.#protocol.timers(first));
     this.#premises = new Premises(id, requirements, {
       rest: (then) => this.#clock.arm(this.#restMs, then),
       tell: (leadership) => this.#tell(this.#membership.review(leadership)),

@@ -1,14 +1,17 @@
 import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
 import type { MessageTest } from "../../../spec/messages.ts";
 import type { Model } from "../../../spec/model.ts";
+import { fillParameters } from "../../../spec/parameters.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
 import type { Kind } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
+import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
 import { restTicks } from "../runner.ts";
 import type { WarningOptions } from "../warnings.ts";
+import { isOurName } from "../wrappers.ts";
 import { HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
@@ -20,14 +23,14 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /** A model of this package, or your own. @defaultValue Raft with PreVote and CheckQuorum */
   readonly algorithm: Pick<
     Model<V>,
-    "protocol" | "parameters" | "configurations" | "epochs" | "requests" | "plainState"
+    "protocol" | "parameters" | "configurations" | "epochs" | "hostEpochs" | "requests" | "plainState" | "isMessage"
   >;
   /**
-   * Validates a message of your `algorithm`. Each algorithm exports such a test, except `raft-log`, whose log needs a
-   * host that applies it.
-   * @defaultValue the test of the default algorithm
+   * Validates a message of your `algorithm`. Each of our models and each copy has such a test, except `raft-log`, whose
+   * log needs a host that applies it.
+   * @defaultValue the `isMessage` of the model
    */
-  readonly isMessage: MessageTest<V>;
+  readonly isMessage?: MessageTest<V>;
   /**
    * The time between two heartbeats, in milliseconds above 0. It must be several times as long as a message and a write
    * take. Give all processes the same tick, and stop them all to change it.
@@ -44,7 +47,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /** Whether this process competes for the lead. You can change it later. @defaultValue `true` */
   readonly mayLead?: boolean;
   /**
-   * The algorithm's parameters. If you pass an `algorithm`, give all of them, and otherwise only those that differ.
+   * The algorithm's parameters. For your own protocol, give all of them. Our algorithms and their copies have defaults.
    * @defaultValue those of its model
    */
   readonly parameters?: V["Parameters"];
@@ -52,8 +55,8 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * The lowest epoch: a whole number from 0. It is ignored, with a warning, if the algorithm cannot begin there.
    *
    * @remarks
-   * Omni-Paxos and Viewstamped Replication always begin with their first epoch, and so does an `algorithm` without the
-   * `epochs` of its model. Their epochs can repeat or go back if the processes of a majority are new, have lost their
+   * Omni-Paxos and Viewstamped Replication always begin with their first epoch, and so does an `algorithm` without
+   * `epochs` or `hostEpochs`. Their epochs can repeat or go back if the processes of a majority are new, have lost their
    * data, or have missed the latest elections.
    * @defaultValue from the clock if nothing is stored, so that epochs rise even if all disks are lost
    */
@@ -111,7 +114,7 @@ export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
 
 /** The checked options. */
 export interface Checked {
-  readonly options: CommonOptions<Vocabulary>;
+  readonly options: Omit<CommonOptions<Vocabulary>, "isMessage"> & Required<Pick<Model, "isMessage">>;
   readonly id: ProcessId;
   readonly cluster: string;
   /** All processes: numbers in ascending order, and then names as they were listed. */
@@ -135,10 +138,12 @@ export function checkOption(isFine: boolean, what: string): void {
  * @throws HostError `option`
  */
 export function checkOptions(given: GivenOptions, listed: readonly string[]): Checked {
-  const { algorithm = standard, tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
+  const { tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
+  const algorithm: CommonOptions<Vocabulary>["algorithm"] = given.algorithm ?? standard;
   const check = checkOption;
   const isStandard = algorithm.protocol?.name === standard.protocol.name;
-  const isMessage = given.isMessage ?? (isStandard ? isRaftProductionMessage : undefined);
+  const isMessage =
+    given.isMessage ?? algorithm.isMessage?.bind(algorithm) ?? (isStandard ? isRaftProductionMessage : undefined);
   const numbers = listed.map(numberOf);
   const twice = listed.find((_, i) => numbers.indexOf(numbers[i]!) < i);
   check(twice === undefined, `processes names ${twice} twice\nGive each process a name of its own.`);
@@ -152,12 +157,15 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const all = ids.map((each) => names.of(each)).join(", ") || "nobody";
   check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
   const chosen = given.parameters ?? algorithm.parameters ?? null;
-  const isOurs = algorithm.protocol === standard.protocol;
+  const isOurs = isProduction(algorithm, { self: id, processes: ids, parameters: null });
   const parameters = isOurs ? completeParameters(chosen, algorithm.parameters, listed) : chosen;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
-  const options = { ...given, algorithm: hosted, isMessage, parameters } as CommonOptions<Vocabulary>;
-  checkSetup(options.algorithm, { self: id, processes: ids, parameters });
+  const options = { ...given, algorithm: hosted, isMessage, parameters } as Checked["options"];
+  const filled = fillParameters(hosted.protocol, parameters);
+  checkSetup(hosted, { self: id, processes: ids, parameters: filled });
+  // Released wrappers of the default algorithm give no test, and do not expect further calls of their `step`.
+  if (given.isMessage === undefined && !isStandard) checkMessageTest(hosted, options.isMessage);
   const mostMs = Math.floor(
     mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
   );
@@ -174,12 +182,21 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   return { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters: given.algorithm === undefined };
 }
 
+/** Whether it is the default algorithm or a copy of it. The `parameters` of its model then replace the defaults. */
+function isProduction({ protocol }: CommonOptions<Vocabulary>["algorithm"], cluster: Cluster): boolean {
+  if (protocol === standard.protocol) return true;
+  // Another protocol, or a wrapper of ours, may be unable to answer without its parameters.
+  const isCopy = Boolean(protocol?.completeParameters?.(null)) && !isOurName(protocol.name);
+  return isCopy && protocol.hostRequirements?.(cluster)?.like === standard.protocol.name;
+}
+
 /** An algorithm checks its parameters when it makes its first state. That must happen before anything is opened. */
 function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cluster): void {
   try {
     const cluster = arrangeCluster(algorithm, given);
     findRequirements(algorithm, cluster);
     algorithm.protocol.leadership(cluster, algorithm.protocol.init(cluster));
+    checkCopy(algorithm, cluster);
   } catch (cause) {
     if (cause instanceof HostError) throw cause;
     throw new HostError("option", `createElector: ${cause instanceof Error ? cause.message : String(cause)}`, {

@@ -5,24 +5,29 @@
  * The reducer is not changed: to it, a message is late or lost. Raft's `leaderLease` has the same effect, but it cannot
  * become the default, since processes with different parameters refuse each other during an upgrade.
  */
+import type { Ticks } from "../../../spec/vocabulary.ts";
 import type { StartRule } from "../../algorithms/requirements.ts";
 import type { Clock } from "../clock.ts";
+import { mostTicks } from "../runner.ts";
 import type { Frame } from "./frames.ts";
 
 export class Restraint {
   /** `null` once the wait is over. */
   #rule: StartRule | null;
+  readonly #ticks: number;
   readonly #held = new Map<string, Frame>();
 
-  constructor(rule: StartRule | null) {
+  constructor(rule: StartRule | null, timers: Readonly<Record<string, Ticks>>) {
     this.#rule = rule;
+    // A wrapper of one of our algorithms may have renamed the timer.
+    this.#ticks = mostTicks((rule && timers[rule.timer]) ?? 3);
   }
 
   /** The algorithm starts. Messages are delayed and not dropped, so that a candidate need not wait for its next timeout. */
   begin(clock: Clock, tickMs: number, deliver: (frame: Frame) => void): void {
     if (this.#rule === null) return;
     this.#held.clear();
-    clock.arm(this.#rule.ticks * tickMs, () => {
+    clock.arm(this.#ticks * tickMs, () => {
       const frames = [...this.#held.values()];
       this.end();
       for (const frame of frames) deliver(frame);

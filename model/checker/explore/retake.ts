@@ -3,6 +3,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Model } from "../../../spec/model.ts";
+import { fillParameters } from "../../../spec/parameters.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { refutationOf } from "../liveness/check-lasso.ts";
 import { testGaps } from "../reduction/epochs/index.ts";
@@ -82,7 +83,7 @@ export function retake<V extends Vocabulary>(
   checkSaturation(options.endless?.saturation);
   const claims = claimsOf(complete);
   const retaking = new Retaking(space, claims);
-  const refused = retaking.begin(schedule) ?? retaking.follow(schedule.steps);
+  const refused = retaking.begin(schedule, complete) ?? retaking.follow(schedule.steps);
   const { endless } = options;
   if (endless?.saturation !== undefined && space.epochs?.period === 1)
     testGaps(space, complete, endless.saturation).run();
@@ -104,7 +105,7 @@ export function retakeWithPredicates(
   const claims = withPredicates(model.claims.filter(({ name }) => name === claim));
   const { space } = openStateSpace("retake", model, scenario, () => claims, schedule.parameters);
   const retaking = new Retaking(space, claims);
-  if ((retaking.begin(schedule) ?? retaking.follow(schedule.steps)) !== null) return null;
+  if ((retaking.begin(schedule, model) ?? retaking.follow(schedule.steps)) !== null) return null;
   const isTrue = (predicate: number, state: Int32Array): boolean =>
     predicate < claims.length && space.evaluator.decidedByState(1 << predicate, state, state[space.size]!) !== 0;
   return retaking.path().states.map((state) => ({ isGood: isTrue(0, state), calls: isTrue(1, state) }));
@@ -164,14 +165,14 @@ class Retaking<V extends Vocabulary> {
   }
 
   /** Starts in the initial states that match the schedule; if there are none, in the first initial state. */
-  begin({ processes, parameters, timers, states }: Schedule): Retaken["refused"] {
+  begin({ processes, parameters, timers, states }: Schedule, { protocol }: Model<V>): Retaken["refused"] {
     const space = this.#space;
     const all: Reached[] = [];
     for (const _ of space.initial((vector, environment, violated) => {
       all.push({ state: Int32Array.of(...vector, environment), change: 0, violated, from: null });
     }));
     const order = canonical(processes);
-    const wanted = canonical(parameters ?? null);
+    const wanted = canonical(fillParameters(protocol, parameters ?? null));
     const fitting = all.filter(({ state }) => {
       const { configuration } = space.environments.faultState(state[space.size]!);
       const { parameters: own, processes: ids } = space.protocol.configurations[configuration]!;

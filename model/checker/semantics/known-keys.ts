@@ -33,8 +33,13 @@ export const scenarioKeys: readonly string[] = [
   ...["nodes", "network", "links", "timing", "start", "cutMessages", "failingLinks", "crashing", "bounds"],
 ];
 
-const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts];
-const ofProtocols = ["name", "init", "step", "durable", "leadership", "timers", "hostRequirements"];
+/** The parts of a model that only hosts read. */
+const forHosts = ["isMessage", "hostEpochs"];
+const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts, ...forHosts];
+const ofProtocols = [
+  ...["name", "init", "step", "durable", "leadership", "timers"],
+  ...["hostRequirements", "completeParameters"],
+];
 const ofPrograms = ["foreign", "close"];
 const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
 const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
@@ -49,6 +54,7 @@ const harmless = [
   ...["words", "formula", "reason", "source", "processName", "examples", "traces", "lassos", "profile"],
   ...["symmetry", "reduction", "generate", "rounds", "seed", "checkpoints", "resume", "disk", "crew"],
   ...["maxStates", "maxCells", "maxDepth", "memory", "signal"],
+  ...forHosts,
 ];
 
 /** The types of the keys that may be absent. */

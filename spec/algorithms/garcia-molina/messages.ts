@@ -1,4 +1,4 @@
-import { type MessageTest, messageTest, oneOf } from "../../messages.ts";
+import { type MessageFields, type MessageTest, messageTest, oneOf } from "../../messages.ts";
 import type { GarciaMolina } from "./vocabulary.ts";
 
 /** Whether a value is a message of Garcia-Molina's algorithm. */
@@ -10,4 +10,4 @@ export const isGarciaMolinaMessage: MessageTest<GarciaMolina> = messageTest<Garc
   Answer: { call: oneOf("AreYouThere", "Halt", "NewCoordinator", "Ready") },
   AreYouNormal: {},
   NotNormal: {},
-});
+} satisfies MessageFields<GarciaMolina>);

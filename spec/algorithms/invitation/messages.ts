@@ -1,4 +1,4 @@
-import { type MessageTest, messageTest, natural, processName } from "../../messages.ts";
+import { type MessageFields, type MessageTest, messageTest, natural, processName } from "../../messages.ts";
 import type { Invitation } from "./vocabulary.ts";
 
 const ofGroup = { group: natural };
@@ -13,4 +13,4 @@ export const isInvitationMessage: MessageTest<Invitation> = messageTest<Invitati
   AreYouThere: ofGroup,
   Here: ofGroup,
   Gone: ofGroup,
-});
+} satisfies MessageFields<Invitation>);

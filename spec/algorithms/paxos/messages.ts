@@ -1,4 +1,12 @@
-import { type MessageTest, messageTest, natural, nullOr, processName, record } from "../../messages.ts";
+import {
+  type MessageFields,
+  type MessageTest,
+  messageTest,
+  natural,
+  nullOr,
+  processName,
+  record,
+} from "../../messages.ts";
 import type { Synod } from "../synod/vocabulary.ts";
 import type { Paxos } from "./vocabulary.ts";
 
@@ -10,7 +18,7 @@ const fields = {
   accept: proposal,
   accepted: { ballot },
   chosen: proposal,
-};
+} satisfies MessageFields<Synod>;
 
 /** Whether a value is a message of the synod. */
 export const isSynodMessage: MessageTest<Synod> = messageTest<Synod>(fields);

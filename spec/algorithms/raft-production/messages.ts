@@ -1,4 +1,4 @@
-import { type MessageTest, messageTest, natural, truth } from "../../messages.ts";
+import { type MessageFields, type MessageTest, messageTest, natural, truth } from "../../messages.ts";
 import type { ProductionMessage, RaftProduction } from "./vocabulary.ts";
 
 const request = { term: natural, lastLogTerm: natural, lastLogIndex: natural };
@@ -12,10 +12,10 @@ const isUsual = messageTest<RaftProduction>({
   AppendEntries: { term: natural },
   AppendEntriesResponse: { term: natural },
   TimeoutNow: { term: natural },
-});
+} satisfies MessageFields<RaftProduction>);
 const isOfATransfer = messageTest<RaftProduction>({
   RequestVote: { ...request, disruptsLeader: (value) => value === true },
-});
+} satisfies Partial<MessageFields<RaftProduction>>);
 
 /** Whether a value is a message of Raft's election with options. */
 export const isRaftProductionMessage: MessageTest<RaftProduction> = (cluster, value): value is ProductionMessage =>

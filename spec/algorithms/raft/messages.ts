@@ -1,4 +1,4 @@
-import { type MessageTest, messageTest, natural, truth } from "../../messages.ts";
+import { type MessageFields, type MessageTest, messageTest, natural, truth } from "../../messages.ts";
 import type { Raft } from "./vocabulary.ts";
 
 /** Whether a value is a message of Raft. */
@@ -7,4 +7,4 @@ export const isRaftMessage: MessageTest<Raft> = messageTest<Raft>({
   RequestVoteResponse: { term: natural, voteGranted: truth },
   AppendEntries: { term: natural },
   AppendEntriesResponse: { term: natural },
-});
+} satisfies MessageFields<Raft>);

@@ -1,4 +1,13 @@
-import { type Field, type MessageTest, messageTest, natural, nullOr, processName, record } from "../../messages.ts";
+import {
+  type Field,
+  type MessageFields,
+  type MessageTest,
+  messageTest,
+  natural,
+  nullOr,
+  processName,
+  record,
+} from "../../messages.ts";
 import type { RecordLease } from "./vocabulary.ts";
 
 const version: Field = (value, cluster) => typeof value === "string" || natural(value, cluster);
@@ -11,4 +20,4 @@ export const isRecordLeaseMessage: MessageTest<RecordLease> = messageTest<Record
   write: { over: stamp, epoch: natural, holder: nullOr(processName) },
   record: { record: leaseRecord },
   written: { over: stamp, record: leaseRecord },
-});
+} satisfies MessageFields<RecordLease>);

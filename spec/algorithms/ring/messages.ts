@@ -1,4 +1,12 @@
-import { type MessageTest, messageTest, natural, oneOf, processName, truth } from "../../messages.ts";
+import {
+  type MessageFields,
+  type MessageTest,
+  messageTest,
+  natural,
+  oneOf,
+  processName,
+  truth,
+} from "../../messages.ts";
 import type { ChangRoberts } from "../chang-roberts/vocabulary.ts";
 import type { DolevKlaweRodeh } from "../dolev-klawe-rodeh/vocabulary.ts";
 import type { HirschbergSinclair } from "../hirschberg-sinclair/vocabulary.ts";
@@ -10,16 +18,18 @@ import type { TokenRing } from "../token-ring/vocabulary.ts";
 export const isTokenRingMessage: MessageTest<TokenRing> = messageTest<TokenRing>({
   token: { generation: natural },
   heartbeat: { generation: natural },
-});
+} satisfies MessageFields<TokenRing>);
 
 /** Whether a value is a message of Chang and Roberts' algorithm. */
 export const isChangRobertsMessage: MessageTest<ChangRoberts> = messageTest<ChangRoberts>({
   id: { id: processName },
   elected: { leader: processName },
-});
+} satisfies MessageFields<ChangRoberts>);
 
 /** Whether a value is a message of Le Lann's algorithm. */
-export const isLeLannMessage: MessageTest<LeLann> = messageTest<LeLann>({ id: { id: processName } });
+export const isLeLannMessage: MessageTest<LeLann> = messageTest<LeLann>({
+  id: { id: processName },
+} satisfies MessageFields<LeLann>);
 
 const direction = oneOf("forward", "backward");
 
@@ -29,17 +39,17 @@ export const isHirschbergSinclairMessage: MessageTest<HirschbergSinclair> = mess
   ok: { value: processName, maxnum: natural, direction },
   no: { value: processName, direction },
   elected: { leader: processName },
-});
+} satisfies MessageFields<HirschbergSinclair>);
 
 /** Whether a value is a message of Dolev, Klawe and Rodeh's algorithm. */
 export const isDolevKlaweRodehMessage: MessageTest<DolevKlaweRodeh> = messageTest<DolevKlaweRodeh>({
   M1: { value: processName },
   M2: { value: processName },
   elected: { leader: processName },
-});
+} satisfies MessageFields<DolevKlaweRodeh>);
 
 /** Whether a value is a message of Itai and Rodeh's algorithm. */
 export const isItaiRodehMessage: MessageTest<ItaiRodeh> = messageTest<ItaiRodeh>({
   identity: { identity: natural, round: natural, hops: natural, unique: truth },
   elected: { hops: natural },
-});
+} satisfies MessageFields<ItaiRodeh>);

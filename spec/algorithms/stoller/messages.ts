@@ -1,4 +1,4 @@
-import { type MessageTest, messageTest, natural } from "../../messages.ts";
+import { type MessageFields, type MessageTest, messageTest, natural } from "../../messages.ts";
 import type { Stoller } from "./vocabulary.ts";
 
 const ofElection = { election: natural };
@@ -13,4 +13,4 @@ export const isStollerMessage: MessageTest<Stoller> = messageTest<Stoller>({
   Leader: ofElection,
   NormQ: ofElection,
   NotNorm: ofElection,
-});
+} satisfies MessageFields<Stoller>);

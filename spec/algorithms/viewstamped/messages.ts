@@ -1,4 +1,12 @@
-import { type Field, type MessageTest, messageTest, natural, nullOr, record } from "../../messages.ts";
+import {
+  type Field,
+  type MessageFields,
+  type MessageTest,
+  messageTest,
+  natural,
+  nullOr,
+  record,
+} from "../../messages.ts";
 import type { Viewstamped } from "./vocabulary.ts";
 
 const operations: Field = (value) => Array.isArray(value) && value.every((one) => typeof one === "string");
@@ -12,4 +20,4 @@ export const isViewstampedMessage: MessageTest<Viewstamped> = messageTest<Viewst
   PrepareOk: { view: natural, count: natural },
   Recovery: { view: natural, nonce: natural },
   RecoveryResponse: { view: natural, nonce: natural, log: nullOr(record(log)) },
-});
+} satisfies MessageFields<Viewstamped>);

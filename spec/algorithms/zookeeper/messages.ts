@@ -1,4 +1,12 @@
-import { type MessageTest, messageTest, natural, oneOf, processName, record } from "../../messages.ts";
+import {
+  type MessageFields,
+  type MessageTest,
+  messageTest,
+  natural,
+  oneOf,
+  processName,
+  record,
+} from "../../messages.ts";
 import type { Zookeeper } from "./vocabulary.ts";
 
 const zxid = record({ epoch: natural, counter: natural });
@@ -15,4 +23,4 @@ export const isZookeeperMessage: MessageTest<Zookeeper> = messageTest<Zookeeper>
   ackEpoch: { epoch: natural, currentEpoch: natural, zxid },
   newLeader: { epoch: natural, zxid },
   ack: { epoch: natural },
-});
+} satisfies MessageFields<Zookeeper>);

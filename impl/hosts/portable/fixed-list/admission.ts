@@ -30,6 +30,8 @@ export class Admission {
   readonly #wanted: readonly ProcessId[];
   readonly #names: Names;
   readonly #parameters: unknown;
+  /** Adds the defaults to the parameters of this process or of another one. */
+  readonly #fill: (parameters: unknown) => unknown;
   readonly #requirements: Requirements;
   /** The processes with which this one takes part, as listed. */
   #order: readonly ProcessId[];
@@ -46,7 +48,9 @@ export class Admission {
     parameters: unknown,
     names: Names,
     requirements: Requirements,
+    fill: (parameters: unknown) => unknown = (parameters) => parameters,
   ) {
+    this.#fill = fill;
     this.#names = names;
     this.#self = self;
     this.#listed = members;
@@ -177,7 +181,7 @@ export class Admission {
     const ofLists = difference({ ...this.lists, parameters: null }, { ...theirs, parameters: null });
     if (ofLists === "other order" || members.join() !== this.#wanted.join())
       return this.#describeSplit("members", `${name}, which has another list of processes`);
-    const voting = findVoting(this.#requirements, members, theirs.parameters);
+    const voting = findVoting(this.#requirements, members, this.#fill(theirs.parameters));
     if (canonical(voting) === canonical(this.#findVoting(members))) return null;
     return this.#describeSplit("parameters", `${name}, which has other voters or quorums`);
   }
@@ -195,7 +199,7 @@ export class Admission {
   }
 
   #findVoting(processes: readonly ProcessId[]): Voting {
-    return findVoting(this.#requirements, sortList(processes), this.#parameters);
+    return findVoting(this.#requirements, sortList(processes), this.#fill(this.#parameters));
   }
 
   #describeOrders(other: ProcessId, theirs: readonly ProcessId[]): HostError {

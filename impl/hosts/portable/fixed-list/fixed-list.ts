@@ -2,6 +2,8 @@
  * The membership of a process that was given an `algorithm`: it counts by the list in its options. The manual asks for
  * a stop of all processes before a change. The waits here keep the rolling changes of earlier releases working.
  */
+
+import { fillParameters } from "../../../../spec/parameters.ts";
 import type { Leadership } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
@@ -39,7 +41,9 @@ export class FixedList implements Membership {
     this.cluster = cluster;
     this.#options = options;
     this.#parts = parts;
-    this.#admission = new Admission(id, ids, cluster.parameters, names, parts.requirements);
+    // Earlier releases compare the parameters as they were given.
+    const fill = (given: unknown): unknown => fillParameters(options.algorithm.protocol, given);
+    this.#admission = new Admission(id, ids, options.parameters, names, parts.requirements, fill);
     this.#revival = new Revival(id);
     this.#skips = new Skips(parts.requirements);
   }
