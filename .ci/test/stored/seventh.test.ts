@@ -5,6 +5,7 @@
  * |---|---|
  * | `seventh-jobs.json` | What the job below gave to a store, with another name for the machine. Its first attempt died, and the second threw at 03:00:06. |
  * | `seventh-runner.json` | `storage` and `texts`: what runner 2 saved and received while it elected runner 1. `hosted`: a candidate that got a request for its vote during a write. |
+ * | `seventh-copy.txt` | `new mine.ts --from raft`. `model/cli/copy/hosts.test.ts` checks it and runs it. |
  * | `seventh-logs` | web-0 led alone, restarted with a list of three, met a rival cluster, and led again after that had stopped. |
  * | `failing-link.trace.json` | `check bully --crisis failing-link --claim at-most-one-leads --trace json --trace-out FILE`. `stored.test.ts` replays it. |
  * | `failing-link.checkpoint` | `check` with `--max-states 300`. `stored.test.ts` has the other options, and resumes it. |

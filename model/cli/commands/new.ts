@@ -30,7 +30,7 @@ export const newProtocol: Command = {
   description: [
     "Writes an election with a bug, in 40 lines with comments, and prints the commands that find the bug.",
     "The file may be TypeScript (.ts, .mts) or JavaScript (.js, .mjs). An existing file is never overwritten.",
-    "With --from, it writes the reducer of a built-in algorithm instead, with its comments and a model with its claims. Change a line, and check what breaks. A copy is always TypeScript.",
+    "With --from, it writes the reducer of a built-in algorithm instead, with its comments and a model with its claims. Change a line, and check what breaks. Hosts run the copy as they run its original. A copy is always TypeScript.",
     "Exit status: 0 the file was written, 2 it was not.",
   ],
   options: [["Options", options]],

@@ -2,12 +2,8 @@ import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setImmediate as settle } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
-import { Agenda } from "../../../impl/hosts/memory/agenda.ts";
-import { createRunner, type Runner } from "../../../impl/hosts/runner/index.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Protocol } from "../../../spec/protocol.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
 import { patched } from "../../museum/patch.ts";
@@ -22,34 +18,6 @@ const directory = mkdtempSync(join(tmpdir(), "interregnum-copy-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
 const algorithms = Object.keys(registry);
-
-/** The messages and leaders of three runners without parameters, in their first 30 ticks. */
-async function recordRunners(protocol: Protocol): Promise<readonly unknown[]> {
-  const agenda = new Agenda();
-  const record: unknown[] = [];
-  const processes = [1, 2, 3];
-  const runners: readonly Runner[] = processes.map((self) =>
-    createRunner({
-      protocol: { ...protocol, name: "same" },
-      cluster: { self, processes },
-      send(to, text) {
-        record.push(text);
-        agenda.after(1, () => runners[to - 1]!.receive(text));
-      },
-      storage: { load: () => null, save() {} },
-      onLeader: (leadership) => record.push([self, leadership]),
-      onWarning() {},
-      tickMs: 10,
-      clock: { now: () => 1, wait: (ms, then) => agenda.after(ms, then) },
-      random: () => self / 4,
-    }),
-  );
-  for (let ms = 0; ms < 300; ms++) {
-    await settle();
-    agenda.advance(1);
-  }
-  return record;
-}
 
 /** Runs the compiler on a new, strict project that has these files and the built package. */
 function compile(files: Readonly<Record<string, string>>): SpawnSyncReturns<string> {
@@ -69,7 +37,12 @@ test("A copy keeps the comments, has only public imports, and is loaded as an ES
   expect(copy).toContain("Two majorities overlap");
   expect(copy).toContain("// Ignored: timers of another role");
   expect(copy).toContain('name: "a \\"$&\\" b",');
-  expect(copy.match(/(?<= from ").*(?=";)/g)).toEqual(["interregnum", "interregnum/raft/model", "ts-pattern"]);
+  expect(copy.match(/(?<= from ").*(?=";)/g)).toEqual([
+    "interregnum",
+    "interregnum/define",
+    "interregnum/raft/model",
+    "ts-pattern",
+  ]);
   expect(isOfModules("file:///mine.ts", () => copy)).toBe(true);
 });
 
@@ -78,6 +51,15 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     const copies = Object.fromEntries(algorithms.map((name) => [`${name}.ts`, copyAlgorithm(name, "mine")]));
     const { stdout, status } = compile({ ...copies, "module.mts": copyAlgorithm("raft", "mine") });
     expect([stdout, status]).toEqual(["", 0]);
+  });
+
+  test("the compiler reports a field that was added to a message, and not to the test of messages", () => {
+    const edits = [
+      ["interface AppendEntries {", "interface AppendEntries { readonly load: number;"],
+      ['{ type: "AppendEntries", term }', '{ type: "AppendEntries", term, load: 0 }'],
+    ] as const;
+    const { stdout } = compile({ "mine.ts": patched(copyAlgorithm("raft", "mine"), edits, "mine.ts") });
+    expect(stdout.match(/^\S.*/gm)).toEqual([expect.stringMatching(/'load' is missing in type '\{ term: Field/)]);
   });
 
   test("a copy with a changed type compiles with the manual's cast, and its claims still find a bug", async () => {
@@ -120,19 +102,8 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect(unused).toEqual([]);
     expect(copy.epochs).toBeUndefined();
     expect(copy.protocol.name).toBe(`my-${algorithm}`);
-    expect(Object.keys(copy.protocol).sort()).toEqual(["durable", "init", "leadership", "name", "step", "timers"]);
-  });
-
-  test.each(algorithms)("the copy of %s runs without parameters as the original does", async (algorithm) => {
-    const text = copyAlgorithm(algorithm, "mine");
-    expect(isOfModules("file:///mine.ts", () => text)).toBe(true);
-    writeFileSync(join(directory, `running-${algorithm}.ts`), text);
-    const { model: copy } = await loadModel(`running-${algorithm}.ts`, directory);
-    const expected = await recordRunners(registry[algorithm]!.model.protocol);
-    expect(expected).toContainEqual(expect.stringContaining('"message"'));
-    expect(await recordRunners(copy.protocol)).toEqual(expected);
-    const cluster = { self: 1, processes: [1, 2, 3], parameters: null };
-    expect(copy.protocol.init(cluster, null)).toEqual(copy.protocol.init(cluster));
+    expect(copy.hostEpochs === undefined).toBe(model.epochs === undefined);
+    expect(isOfModules("file:///mine.ts", () => copyAlgorithm(algorithm, "mine"))).toBe(true);
   });
 
   test("the model of each copy follows a change of its defaults", async () => {

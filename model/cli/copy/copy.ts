@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { registry } from "../../catalogue/registry.ts";
 import { type Gathered, gather, type Import, type Section, type Target } from "./gather.ts";
-import { disableEpochs } from "./guarantees.ts";
+import { detachProtocol, leaveEpochsToHosts } from "./guarantees.ts";
 import type { Declaration } from "./source-module.ts";
 
 /** The name that each declaration and import has in the copy. */
@@ -22,22 +22,21 @@ const strictMark = "// interregnum loads this copy as strict code.";
 export function copyAlgorithm(algorithm: string, name: string): string {
   const { exported } = registry[algorithm]!;
   const model = { file: `impl/algorithms/${algorithm}/model.ts`, name: exported.model };
-  const gathered = gather(model, `${exported.from}/model`, Object.hasOwn(registry, name) ? `my-${name}` : name);
+  const ownName = Object.hasOwn(registry, name) ? `my-${name}` : name;
+  const gathered = gather(model, `${exported.from}/model`, (text) => detachProtocol(text, algorithm, ownName));
   const protocol = gathered.resolve({ ...model, name: exported.protocol })!;
   const names = chooseNames(gathered, protocol.file);
 
   function writeDeclaration(declaration: Declaration): string {
     const code = rename(declaration, gathered, names);
-    // Nothing uses the epochs until the user turns them on, and a compiler may refuse an unused constant.
-    const isExported = declaration === protocol || /^const \w+: Epochs</.test(code);
-    return `${declaration.lead}${isExported ? "export " : ""}${code}`;
+    return `${declaration.lead}${declaration === protocol ? "export " : ""}${code}`;
   }
 
   function writeSection({ file, header, declarations }: Section): string {
     const title = `// --- ${file} `.padEnd(lineWidth, "-");
     const code = declarations.map(writeDeclaration).join("").trim();
     // The header of the model describes an entry of the package.
-    const texts = file === model.file ? [title, disableEpochs(code)] : [title, header, code];
+    const texts = file === model.file ? [title, leaveEpochsToHosts(code)] : [title, header, code];
     return texts.filter((text) => text !== "").join("\n\n");
   }
 
@@ -54,7 +53,7 @@ function writeOpening(algorithm: string, protocol: string): string {
   return `// A copy of the algorithm ${algorithm} from interregnum. Change a line, and let \`interregnum check\` show what breaks.
 //
 // The types and helpers come first, then the reducer (\`export const ${protocol}\`), and then its model.
-// The code below the model fills in the default parameters.
+// The model is the default export. To run it, give it to \`createElector\` as \`algorithm\`.
 // The claims are imported, so they keep their meaning if you change a helper. Do not rename fields: claims read them.`;
 }
 

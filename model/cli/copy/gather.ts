@@ -1,5 +1,4 @@
 /** Decides which declarations a copy of an algorithm contains, and which it imports. */
-import { detachProtocol } from "./guarantees.ts";
 import { type Declaration, type Origin, parseModule, readOwnFile, type SourceModule } from "./source-module.ts";
 
 /** A name that a copy imports. Its `file` is an entry of a package. */
@@ -18,33 +17,36 @@ export interface Section extends Pick<SourceModule, "header" | "declarations"> {
 /** The parts of a copy. */
 export interface Gathered {
   readonly imports: readonly Import[];
-  /** Each file stands after those that it uses, except that the code for defaults comes last. */
+  /** Each file stands after those that it uses. */
   readonly sections: readonly Section[];
   /** What a name stands for in a file; `undefined` for a global. */
   resolve(origin: Origin): Target | undefined;
 }
 
-/** This file has only types and functions, so it can stand below its use, out of the reader's way. */
-const lastFile = "impl/algorithms/defaults.ts";
+/** The entries whose exports every copy imports, with their files. */
+const commonEntries: Readonly<Record<string, string>> = {
+  interregnum: "spec/index.ts",
+  "interregnum/define": "impl/algorithms/index.ts",
+};
 
 /**
- * Gathers a model with all that it uses, except for its claims and the exports of the main entry.
+ * Gathers a model with all that it uses, except for its claims and the exports of the common entries.
  *
  * @remarks
  * Claims share helpers with their reducer, such as `isUpToDate`. If the claims were copied too, a change of such a
  * helper would change the claim that should catch it.
  *
  * @param entry - the entry of the package that is compiled from the file of the model
- * @param name - the name of the copied protocol
+ * @param adapt - changes the text of a file in `impl` before it is read
  */
-export function gather(model: Origin, entry: string, name: string): Gathered {
+export function gather(model: Origin, entry: string, adapt: (text: string) => string): Gathered {
   const modules = new Map<string, SourceModule>();
   const imports = new Map<string, Import>();
 
   function open(file: string): SourceModule {
     if (!modules.has(file)) {
       const text = readOwnFile(file);
-      modules.set(file, parseModule(file, file.startsWith("impl/") ? detachProtocol(text, name) : text));
+      modules.set(file, parseModule(file, file.startsWith("impl/") ? adapt(text) : text));
     }
     return modules.get(file)!;
   }
@@ -62,9 +64,10 @@ export function gather(model: Origin, entry: string, name: string): Gathered {
     if (link !== undefined) return resolve(link);
     const declaration = declarations.find((one) => one.name === origin.name);
     if (declaration === undefined) return undefined;
-    const isCommon = open("spec/index.ts").links.get(origin.name)?.file === origin.file;
-    if (!isCommon && !origin.file.endsWith("claims.ts")) return declaration;
-    return addImport({ file: isCommon ? "interregnum" : entry, name: origin.name, isType: declaration.isType });
+    const [common] =
+      Object.entries(commonEntries).find(([, file]) => open(file).links.get(origin.name)?.file === origin.file) ?? [];
+    if (common === undefined && !origin.file.endsWith("claims.ts")) return declaration;
+    return addImport({ file: common ?? entry, name: origin.name, isType: declaration.isType });
   }
 
   function listUsed({ file, references }: Declaration): readonly Declaration[] {
@@ -84,7 +87,6 @@ export function gather(model: Origin, entry: string, name: string): Gathered {
     const earlier = declarations.flatMap(listUsed).flatMap((used) => listSections(used.file));
     return [...earlier, { file, header, declarations }];
   }
-  const byUse = listSections(model.file);
-  const sections = byUse.toSorted((a, b) => Number(a.file === lastFile) - Number(b.file === lastFile));
+  const sections = listSections(model.file);
   return { imports: [...imports.values()], sections, resolve };
 }
