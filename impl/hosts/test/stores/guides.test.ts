@@ -4,8 +4,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { recorded } from "../../../../model/cli/test/fixtures/recorder.ts";
 import { patched } from "../../../../model/museum/patch.ts";
+import { epochAt } from "../../first-epoch.ts";
 import { freePorts } from "../ports.ts";
 import { readBlocks, readRecipe } from "../recipe.ts";
+import { until } from "./election.ts";
 import { isPassedOver, openPostgresProject, type PostgresProject } from "./recipes/postgres-project.ts";
 import { type Program, Project, stop, waitForOutput, waitForText } from "./recipes/project.ts";
 
@@ -38,13 +40,51 @@ test("Import a reducer: the output is exactly that of the page", { tags: "gate" 
   project.save(file, code);
   expect(await project.run(commands[0]!)).toBe(outputs[0]);
   project.save(file, code + readRecipe("guides/import-a-reducer.md", "Try a fault"));
-  expect(await project.run(commands[0]!)).toBe(outputs.join(""));
+  expect(await project.run(commands[0]!)).toBe(outputs.slice(0, 2).join(""));
 });
 
 test("Import a reducer: the runners elect a leader, and the program ends", async () => {
   const project = new Project();
-  project.save("runners.mjs", readRecipe("guides/import-a-reducer.md", "Next"));
+  project.save("runners.mjs", readRecipe("guides/import-a-reducer.md", "Add timers and a disk"));
   expect(await project.run("node runners.mjs")).toMatch(/^([123] leads in term \d+\n)+$/);
+});
+
+test("Import a reducer: a changed copy of Raft is checked, and replaces its leader", { tags: "gate" }, async () => {
+  const readAll = (language: string): readonly string[] =>
+    readBlocks("guides/import-a-reducer.md", language, "Change the algorithm");
+  const [copy, check, starts] = readAll("sh");
+  const project = new Project();
+  const runCommand = (line: string): Promise<string> =>
+    project.run(line.replace("npx interregnum", "node node_modules/interregnum/model/cli/bin.js"));
+  await runCommand(copy!);
+  const edits = readAll("diff").map((diff): [string, string] => [
+    diff.replaceAll(/^\+.*\n|^[- ]/gm, ""),
+    diff.replaceAll(/^-.*\n|^[+ ]/gm, ""),
+  ]);
+  project.save("mine.mts", patched(await project.run("cat mine.mts"), edits, "mine.mts"));
+  expect(await runCommand(check!)).toContain("holds");
+
+  await project.run("for name in ts-pattern tsx; do ln -s interregnum/node_modules/$name node_modules/$name; done");
+  const ports = (await freePorts(3)).map((port, index): [string, string] => [`:710${index}"`, `:${port}"`]);
+  project.save("elect.mjs", patched(readAll("js")[0]!, ports, "elect.mjs"));
+  const programs = starts!
+    .trim()
+    .split("\n")
+    .map((command) => project.start(command));
+  const findEpoch = ({ printed }: Program): number => Number(/.*epoch (\d+)/s.exec(printed)![1]);
+  await waitForOutput(programs, readAll("text")[0]!);
+  // The last process to start may depose the first leader.
+  await until("all three know a leader", () => programs.every(({ printed }) => /following|leading/.test(printed)));
+  const first = programs
+    .filter(({ printed }) => printed.includes("epoch"))
+    .sort((a, b) => findEpoch(b) - findEpoch(a))[0]!;
+  expect(findEpoch(first)).toBeGreaterThan(epochAt(Date.now() - 600_000));
+  await stop(first);
+  const others = programs.filter((program) => program !== first);
+  await until("another one leads", () =>
+    others.some((one) => one.printed.includes("epoch") && findEpoch(one) > findEpoch(first)),
+  );
+  await Promise.all(others.map((program) => stop(program)));
 });
 
 test("Unit tests without a database: both tests of the page pass", async () => {
