@@ -114,7 +114,7 @@ export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
 
 /** The checked options. */
 export interface Checked {
-  readonly options: Omit<CommonOptions<Vocabulary>, "isMessage"> & Required<Pick<Model, "isMessage">>;
+  readonly options: CommonOptions<Vocabulary> & { readonly isMessage: MessageTest };
   readonly id: ProcessId;
   readonly cluster: string;
   /** All processes: numbers in ascending order, and then names as they were listed. */
@@ -161,7 +161,12 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const parameters = isOurs ? completeParameters(chosen, algorithm.parameters, listed) : chosen;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
-  const options = { ...given, algorithm: hosted, isMessage, parameters } as Checked["options"];
+  const options = {
+    ...given,
+    algorithm: hosted,
+    isMessage: isMessage as MessageTest,
+    parameters,
+  } as Checked["options"];
   const filled = fillParameters(hosted.protocol, parameters);
   checkSetup(hosted, { self: id, processes: ids, parameters: filled });
   // Released wrappers of the default algorithm give no test, and do not expect further calls of their `step`.

@@ -35,7 +35,7 @@ function writeRequirements(algorithm: string, exported: string): string {
   const { code } = parseModule(file, readOwnFile(file)).declarations.find(({ name }) => name === exported)!;
   // Only a function declaration reads the parameters. The constants share their lists, so these are written out.
   const field = code.startsWith("function")
-    ? code.replace(`function ${exported}`, "hostRequirements").replace(`of: "${algorithm}", `, like)
+    ? code.replace(/^function .*/, "hostRequirements({ parameters }) {").replace(`of: "${algorithm}", `, like)
     : `hostRequirements: () => ({ ${like}${writeLists(algorithm)} })`;
   const lines = [
     "// Hosts keep these needs, and the checker does not read them. Add one if your change relies on time or on order.",

@@ -45,13 +45,12 @@ test("Import a reducer: the output is exactly that of the page", { tags: "gate" 
 
 test("Import a reducer: the runners elect a leader, and the program ends", async () => {
   const project = new Project();
-  project.save("runners.mjs", readRecipe("guides/import-a-reducer.md", "Add timers and a disk"));
+  project.save("runners.mjs", readRecipe("guides/import-a-reducer.md", "Next"));
   expect(await project.run("node runners.mjs")).toMatch(/^([123] leads in term \d+\n)+$/);
 });
 
 test("Import a reducer: a changed copy of Raft is checked, and replaces its leader", { tags: "gate" }, async () => {
-  const readAll = (language: string): readonly string[] =>
-    readBlocks("guides/import-a-reducer.md", language, "Change the algorithm");
+  const readAll = (language: string): readonly string[] => readBlocks("guides/import-a-reducer.md", language, "Next");
   const [copy, check, starts] = readAll("sh");
   const project = new Project();
   const runCommand = (line: string): Promise<string> =>
@@ -66,7 +65,7 @@ test("Import a reducer: a changed copy of Raft is checked, and replaces its lead
 
   await project.run("for name in ts-pattern tsx; do ln -s interregnum/node_modules/$name node_modules/$name; done");
   const ports = (await freePorts(3)).map((port, index): [string, string] => [`:710${index}"`, `:${port}"`]);
-  project.save("elect.mjs", patched(readAll("js")[0]!, ports, "elect.mjs"));
+  project.save("elect.mjs", patched(readAll("js")[1]!, ports, "elect.mjs"));
   const programs = starts!
     .trim()
     .split("\n")
