@@ -72,6 +72,11 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    * other place stays as it is, with a warning.
    */
   readonly namesInParameters?: Readonly<Record<string, NamePlace | readonly NamePlace[]>>;
+  /**
+   * Adds the defaults to some of the parameters, or to `null`. Hosts and the model checker call it before they give the
+   * parameters to any other function. `defineAlgorithm` writes it for you.
+   */
+  completeParameters?(given: unknown): unknown;
 }
 
 /**

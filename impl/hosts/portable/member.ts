@@ -22,6 +22,7 @@
  * passes the test of messages. The algorithm names a as the leader, and `#tell` passes that to the herald. If the
  * algorithm throws instead, b closes its connections, and `onError` gets the error with `isFatal`.
  */
+import { fillParameters } from "../../../spec/parameters.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findTraits } from "../../algorithms/requirements.ts";
@@ -94,7 +95,7 @@ export class Member {
     const { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters } = checked;
     const { transport, storage, mayLoadAgain, createLog } = services;
     const { algorithm } = options;
-    const parameters = options.parameters ?? algorithm.parameters ?? null;
+    const parameters = fillParameters(algorithm.protocol, options.parameters);
     this.id = id;
     this.#options = options;
     this.#errors = errors;
@@ -120,7 +121,7 @@ export class Member {
       failed: (error) => this.#end(error),
       warn: errors.warn,
     });
-    this.#restraint = new Restraint(findTraits(requirements).startRule ?? null);
+    this.#restraint = new Restraint(findTraits(requirements).startRule ?? null, this.#protocol.timers(first));
     this.#premises = new Premises(id, requirements, {
       rest: (then) => this.#clock.arm(this.#restMs, then),
       tell: (leadership) => this.#tell(this.#membership.review(leadership)),

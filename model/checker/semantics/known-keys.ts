@@ -33,16 +33,12 @@ export const scenarioKeys: readonly string[] = [
   ...["nodes", "network", "links", "timing", "start", "cutMessages", "failingLinks", "crashing", "bounds"],
 ];
 
-const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts];
+/** The parts of a model that only hosts read. */
+const forHosts = ["isMessage", "hostEpochs"];
+const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts, ...forHosts];
 const ofProtocols = [
-  "name",
-  "init",
-  "step",
-  "durable",
-  "leadership",
-  "timers",
-  "hostRequirements",
-  "namesInParameters",
+  ...["name", "init", "step", "durable", "leadership", "timers"],
+  ...["hostRequirements", "completeParameters", "namesInParameters"],
 ];
 const ofPrograms = ["foreign", "close"];
 const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
@@ -55,20 +51,11 @@ const ofClaims = [
 
 /** Without these, a verdict is just as true: they describe something, or choose how to search and what to show. */
 const harmless = [
-  ...[
-    "words",
-    "formula",
-    "reason",
-    "source",
-    "processName",
-    "namesInParameters",
-    "examples",
-    "traces",
-    "lassos",
-    "profile",
-  ],
+  ...["words", "formula", "reason", "source", "processName", "examples", "traces", "lassos", "profile"],
   ...["symmetry", "reduction", "generate", "rounds", "seed", "checkpoints", "resume", "disk", "crew"],
   ...["maxStates", "maxCells", "maxDepth", "memory", "signal"],
+  ...forHosts,
+  "namesInParameters",
 ];
 
 /** The types of the keys that may be absent. */
