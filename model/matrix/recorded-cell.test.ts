@@ -15,7 +15,7 @@ function decideAlone(id: string, stopped: Decision["stopped"] = "states"): Decis
   const { model, bounds } = registry[cell.algorithm]!;
   const scenario = { ...scenarioOf(findCrisis(cell.crisis!), { model }), bounds };
   const claims = model.claims.map(({ name }) => name);
-  const question = { cell, model, scenario, claims, options: { parameters: model.parameters } };
+  const question = { cell, model, scenario, claims, isRecovery: false, options: { parameters: model.parameters } };
   const decision = finish(
     decideWithCell(question, function* () {
       return { ...(yield* exploring(model, scenario, { maxStates: 2, findsGrowth: false })), stopped };
