@@ -29,10 +29,11 @@ export const hostTime: Time = {
   wallMs: () => Date.now(),
   steadyMs: () => performance.now(),
   wait(ms, then) {
-    let cancel = (): void => clearTimeout(timeout);
+    let cancelSoon: (() => void) | undefined;
     const timeout = setTimeout(() => {
-      cancel = runSoon(then);
+      // The mock timers of `node:test` run a timeout again each time that it sets an immediate.
+      cancelSoon ??= runSoon(then);
     }, ms);
-    return () => cancel();
+    return () => (cancelSoon === undefined ? clearTimeout(timeout) : cancelSoon());
   },
 };

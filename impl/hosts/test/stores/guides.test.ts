@@ -47,10 +47,21 @@ test("Import a reducer: the runners elect a leader, and the program ends", async
   expect(await project.run("node runners.mjs")).toMatch(/^([123] leads in term \d+\n)+$/);
 });
 
-test("Unit tests without a database: both tests of the page pass", async () => {
-  const [service, ...tests] = readBlocks("reference/hosts/unit-tests.md", "js");
+test("Unit tests without a database: the test for node:test passes", async () => {
+  const page = "reference/hosts/unit-tests.md";
+  const project = new Project();
+  project.save("service.mjs", readRecipe(page, "The service"));
+  project.save("fees.test.mjs", readRecipe(page, "With node:test"));
+  // A tick that never returns would otherwise outlive this test.
+  const printed = await project.run("node --test --test-timeout=120000 --test-reporter=tap fees.test.mjs");
+  expect(printed).toContain("# pass 1\n");
+});
+
+test("Unit tests without a database: both tests for Vitest pass", async () => {
+  const page = "reference/hosts/unit-tests.md";
+  const tests = ["Lose the lead", "Run a night's job"].map((heading) => readRecipe(page, heading));
   const project = new Project({ NO_COLOR: "1" });
-  project.save("service.mjs", service!);
+  project.save("service.mjs", readRecipe(page, "The service"));
   project.save("service.test.mjs", tests.join("\n"));
   await project.run("ln -s interregnum/node_modules/vitest node_modules/vitest");
   expect(await project.run("node node_modules/vitest/vitest.mjs run")).toContain("2 passed (2)");
