@@ -193,3 +193,18 @@ test("A call of runDue that comes early in a pause still runs its own slot", asy
   await passUntil("01T03:01:10");
   expect(service.completed).toEqual(["01T03:00", "01T03:01"]);
 });
+
+test.each([
+  ["03:01", 11],
+  ["03:05", 15],
+  ["03:14", 15],
+  ["03:30", 30],
+])("The only replica crashes at 03:00 and is back at %s, so it retries after %d minutes", async (time, minutes) => {
+  const crashing = service.start({ retries: 3 }, () => new Promise(() => {}));
+  await passUntil("01T03:00:01");
+  crashing.kill();
+  await passUntil(`01T${time}`);
+  service.start({ retries: 3 }, failUntil("01T03:00"));
+  await passUntil("01T03:31");
+  expect(begun.map(([attempt, seconds]) => [attempt, Math.floor(seconds / 60)])).toEqual([[2, minutes]]);
+});
