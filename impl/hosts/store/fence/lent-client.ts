@@ -27,12 +27,21 @@ const senders = new Map<PropertyKey, (statement: unknown) => string>([
   ["beginTransaction", () => "begin"],
   ["commit", () => "commit"],
   ["rollback", () => "rollback"],
+  // In `mysql2`, both roll back and restore autocommit, so that later statements would commit.
+  ["reset", () => "rollback"],
+  ["changeUser", () => "rollback"],
 ]);
 
 /** The error for a statement that must not be sent. */
 type Judge = (text: string) => HostError | undefined;
 
-/** The client, but each statement must pass `judge`. So must those of the other handles that it gives out. */
+/**
+ * The client, but each statement must pass `judge`. So must those of the other handles that it gives out.
+ *
+ * @remarks
+ * Its other methods get the proxy as `this`, so that their own calls of `query` and `release` come here too. That is
+ * wrong for a method that gives `this` to the pool, which knows only the client itself.
+ */
 function guard<Client extends object>(client: Client, judge: Judge): Client {
   return new Proxy(client, {
     get(_client, name) {
@@ -41,6 +50,8 @@ function guard<Client extends object>(client: Client, judge: Judge): Client {
       const member: unknown = Reflect.get(client, name);
       // `mysql2` has the same connection with callbacks here.
       if (name === "connection" && "release" in Object(member)) return guard(member as object, judge);
+      // In `mysql2`, `destroy` and `end` leave the pool through this method.
+      if (name === "_removeFromPool" && typeof member === "function") return member.bind(client);
       const read = senders.get(name);
       if (typeof member !== "function" || read === undefined) return member;
       return (...values: unknown[]): unknown => {
