@@ -233,7 +233,8 @@ class MysqlRow implements FenceRow {
     const listed = connections.filter((id) => id !== "0").join(", ");
     if (listed === "") return;
     const where = `name = ${this.#name} and connection_id in (${listed}) and epoch < ${epoch}`;
-    await runUnlessLocked(run, `delete from ${this.#table} where ${where}`);
+    // The server would scan a small table, and so lock the rows of other fences. Only this form of `delete` takes a hint.
+    await runUnlessLocked(run, `delete ${this.#table} from ${this.#table} force index (primary) where ${where}`);
   }
 }
 

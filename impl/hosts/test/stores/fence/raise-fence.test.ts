@@ -232,6 +232,19 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
         expect(await count()).toBe(1);
       });
 
+    if (isMysql)
+      test("needs no row of another fence to delete them, although the table is small", async () => {
+        const { ask, pool, name, stall } = await setUp(place, driver);
+        const table = `${name}_fences`;
+        const stalled = await stall(await raiseFence(pool, "relay", { epoch: 1 }, { table }));
+        const earlier = [0, 901, 902, 903, 904, 905, 906, 907].map((id) => `('fees', ${id}, 1, 1)`);
+        await ask(pool, `insert into ${table} values ${earlier.join(", ")}`);
+        await ask(pool, `analyze table ${table}`);
+        await raiseFence(pool, "fees", { epoch: 2 }, { table });
+        expect(await ask(pool, `select 1 from ${table} where name = 'fees'`)).toHaveLength(1);
+        expect(await stalled.finish()).toBe("done");
+      });
+
     if (driver.name.startsWith("postgres"))
       test("refuses the statements of a savepoint whose connection has ended", async () => {
         const { ask, open, pool, name, read, write } = await setUp(place, driver);
