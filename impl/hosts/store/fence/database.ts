@@ -23,6 +23,8 @@ export interface Database {
   transact<Value>(isolation: string | undefined, body: Body<Value>, isCommitting?: CommitCheck): Promise<Value>;
   /** Takes the function for a transaction of the user's own. */
   adopt(run: Run): Adopted;
+  /** Gets the error of such a transaction, which may show that the other connections of the pool are useless too. */
+  noteFailure?(error: unknown): void;
 }
 
 /** A transaction of the user's own, during one call of `protect`. */

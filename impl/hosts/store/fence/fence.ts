@@ -153,7 +153,12 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
         );
       }
       const limited = limitStatements(run);
-      return isReadOnly ? runWritable(limited, work) : runProtected(database.adopt(limited), work);
+      try {
+        return await (isReadOnly ? runWritable(limited, work) : runProtected(database.adopt(limited), work));
+      } catch (error) {
+        database.noteFailure?.(error);
+        throw error;
+      }
     },
   };
 }

@@ -8,6 +8,7 @@
 import { hostTime } from "../../portable/time.ts";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
+import { checkPrimary, errors, runUnless } from "./mysql-errors.ts";
 import {
   describeMissingTable,
   describeWritable,
@@ -23,17 +24,6 @@ import {
 
 /** The longest name in bytes. With the connection, it fits into the longest key that all row formats of InnoDB take. */
 export const mostNameBytes = 750;
-
-/** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
-const errors = {
-  noThread: 1094,
-  notOwner: 1095,
-  noTable: 1146,
-  lockWait: 1205,
-  deadlock: 1213,
-  noSavepoint: 1305,
-  readOnly: 1792,
-};
 
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
 export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
@@ -92,17 +82,6 @@ function forWriting(run: Run, { isReadOnly }: RowPlace): Run {
   };
 }
 
-/** Returns `false` if the statement fails with this number. Drizzle has the client's error in `cause`, Sequelize in `parent`. */
-async function runUnless(refusal: number, run: Run, statement: string): Promise<boolean> {
-  try {
-    await run(statement);
-    return true;
-  } catch (error) {
-    if ([error, Object(error).cause, Object(error).parent].map(numberOfError).includes(refusal)) return false;
-    throw error;
-  }
-}
-
 /** Returns the table with its database, so that a transaction in another database uses the same one. */
 async function findOrCreateTable(run: Run, place: RowPlace): Promise<string> {
   const { table, create } = place;
@@ -151,6 +130,8 @@ class MysqlRow implements FenceRow {
 
   #raise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
     return this.#lend(async (run) => {
+      const [readOnly] = await selectMarked(run, select("@@read_only"));
+      checkPrimary(readOnly!);
       await run("set transaction isolation level read uncommitted");
       const uncommitted = await this.#readEntries(run);
       // This read comes second. So if the fence is still lower, no transaction of the first read has a later epoch.
@@ -202,7 +183,8 @@ class MysqlRow implements FenceRow {
       `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
     );
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
-    const [stored] = await selectMarked(run, `${select("max(epoch)")} ${row}`);
+    const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
+    checkPrimary(readOnly!);
     return {
       epoch: stored ? Number(stored) : null,
       async isHeld(when) {

@@ -1,9 +1,11 @@
 /** The transactions of a fence over a pool of `mysql2`. */
 
+import type { EventEmitter } from "node:events";
 import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
 import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
+import { isOfOldPrimary } from "./mysql-errors.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { beginning, committing } from "./statements.ts";
@@ -12,7 +14,7 @@ import { adoptWatched, type Driver } from "./watched-pool.ts";
 
 export interface Mysql2Pool {
   /** The pool with callbacks behind this one. */
-  readonly pool: object;
+  readonly pool: EventEmitter;
   getConnection(): Promise<Connection & { release(): void; readonly connection: CoreConnection }>;
 }
 
@@ -44,9 +46,21 @@ const driver: Driver = {
   },
 };
 
-/** Connections mostly fall silent together. The pool would keep the idle ones, and each would cost the whole time limit. */
-function closeIdle(pool: object): void {
+/** The connections that must not stay in their pool. */
+const retired = new WeakSet<object>();
+
+function closeIfRetired(connection: CoreConnection): void {
+  if (retired.has(connection)) close(connection);
+}
+
+/**
+ * Closes the idle connections now, and the others when they come back. Connections mostly fall silent together, and stay
+ * with the old primary together. The pool would keep them, and each would cost the time limit, or an attempt of a job.
+ */
+function retireConnections(pool: EventEmitter): void {
+  for (const connection of driver.listConnections(pool) ?? []) retired.add(connection);
   for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) close(connection);
+  if (!pool.listeners("release").includes(closeIfRetired)) pool.on("release", closeIfRetired);
 }
 
 /** The last words override the server's `completion_type`. */
@@ -73,7 +87,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     const connection = await pool.getConnection();
     const run = limitStatements(
       (statement) => connection.query(statement),
-      () => closeIdle(pool.pool),
+      () => retireConnections(pool.pool),
     );
     // The connection goes back to the pool only once it is known to have no such transaction.
     let isBroken = true;
@@ -89,6 +103,12 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       }
       isBroken = false;
       return await use(run, discard, connection);
+    } catch (error) {
+      if (isOfOldPrimary(error)) {
+        discard();
+        retireConnections(pool.pool);
+      }
+      throw error;
     } finally {
       // Turning autocommit on would commit a transaction whose rollback has failed.
       if (!isBroken) await run(`set ${restore.join(", ")}`).catch(discard);
@@ -96,7 +116,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       else connection.release();
     }
   }
-  const lendForRaising: Lend = (use) =>
+  const lendOnce: Lend = (use) =>
     lend({ autocommit: 1, innodb_lock_wait_timeout: 1, lock_wait_timeout: 1 }, async (run, discard) => {
       try {
         return await use(run);
@@ -106,6 +126,9 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
         throw error;
       }
     });
+  // Raising a fence is safe to repeat, and the next connection may lead to the new primary.
+  const lendForRaising: Lend = (use) =>
+    lendOnce(use).catch((error: unknown) => (isOfOldPrimary(error) ? lendOnce(use) : Promise.reject(error)));
   return {
     openRow: (place) => openMysqlRow(lendForRaising, place),
     raiseBeside(place, epoch, signal) {
@@ -117,6 +140,9 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     },
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
     adopt: (run) => adoptWatched(pool.pool, driver, run),
+    noteFailure(error) {
+      if (isOfOldPrimary(error)) retireConnections(pool.pool);
+    },
     transact(isolation, body) {
       const start = isReadOnly ? "start transaction read write" : "start transaction";
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.

@@ -45,8 +45,16 @@ export function numberOfError(error: unknown): number {
   return typeof errno === "number" && sqlState !== undefined ? errno : 0;
 }
 
-/** Errors after which another connection may do better: the server is read-only, shuts down, or has killed this one. */
-const lostErrors = [0, 1047, 1053, 1290, 1317, 1792, 1836, 1927, 4031];
+/** The errors of a server that is no longer the primary: it is read-only, shuts down, or has lost its Galera cluster. */
+export const oldPrimaryErrors: readonly number[] = [1047, 1053, 1290, 1792, 1836];
+
+/** Errors after which another connection may do better: also if this one has broken, or the server has killed it. */
+const lostErrors = [...oldPrimaryErrors, 0, 1317, 1927, 4031];
+
+/** Whether this value of `read_only` lets all users write. A user with all privileges can write to a replica, too. */
+export function isWritable(readOnly: string): boolean {
+  return readOnly === "0" || readOnly === "OFF";
+}
 
 /**
  * Opens connections with the settings and hooks of a pool, beside it.

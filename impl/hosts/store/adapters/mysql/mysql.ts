@@ -11,6 +11,7 @@ import {
   type CorePool,
   createConnector,
   findCorePool,
+  isWritable,
   numberOfError,
   query,
   type Row,
@@ -235,6 +236,6 @@ class Table implements BatchStore {
 
 /** This error ends the connection, so that the next one follows a failover. */
 function checkWritable(readOnly: string): void {
-  if (readOnly === "0" || readOnly === "OFF") return;
+  if (isWritable(readOnly)) return;
   throw new HostError("store", "this MySQL server is read-only, as a replica is\nConnect to the primary.");
 }

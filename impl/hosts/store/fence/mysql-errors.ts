@@ -1,0 +1,47 @@
+/** What the errors of MySQL and MariaDB mean for a fence. */
+import { HostError } from "../../portable/error.ts";
+import { isWritable, numberOfError, oldPrimaryErrors } from "../adapters/mysql/mysql-connection.ts";
+import type { Run } from "./row.ts";
+
+/** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
+export const errors = {
+  noThread: 1094,
+  notOwner: 1095,
+  noTable: 1146,
+  lockWait: 1205,
+  deadlock: 1213,
+  noSavepoint: 1305,
+  readOnly: 1792,
+} as const;
+
+/** Whether an error has one of these numbers. Drizzle has the client's error in `cause`, Sequelize in `parent`. */
+function hasNumber(error: unknown, numbers: readonly number[]): boolean {
+  return [error, Object(error).cause, Object(error).parent].some((each) => numbers.includes(numberOfError(each)));
+}
+
+/** Returns `false` if the statement fails with this number. */
+export async function runUnless(refusal: number, run: Run, statement: string): Promise<boolean> {
+  try {
+    await run(statement);
+    return true;
+  } catch (error) {
+    if (hasNumber(error, [refusal])) return false;
+    throw error;
+  }
+}
+
+class ReadOnlyServer extends HostError {
+  constructor() {
+    super("transaction", "the fence has found a read-only MySQL server, such as a replica\nConnect to the primary.");
+  }
+}
+
+/** Throws if the server has `read_only`. A fence on the old primary would not see the epoch of a later leader. */
+export function checkPrimary(readOnly: string): void {
+  if (!isWritable(readOnly)) throw new ReadOnlyServer();
+}
+
+/** Whether the error says that the connection may still lead to the old primary, after a switchover. */
+export function isOfOldPrimary(error: unknown): boolean {
+  return error instanceof ReadOnlyServer || hasNumber(error, oldPrimaryErrors);
+}

@@ -1,0 +1,102 @@
+// @module-tag long
+/** After a switchover, the old primary is read-only and keeps its connections. New connections reach the new primary. */
+import { connect } from "node:net";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { type Fence, raiseFence } from "../../../store/index.ts";
+import { askMysql } from "../servers/kinds/mysql.ts";
+import { startMariadb, startMysql } from "../servers/mysql.ts";
+import type { Server } from "../servers/servers.ts";
+import { type Client, mysql2 } from "./pools.ts";
+import { findCode, isPassedOver } from "./set-up.ts";
+
+const { ask, open } = mysql2("mysql2/promise");
+let names = 0;
+
+describe.skipIf(isPassedOver).each([
+  ["MySQL", startMysql],
+  ["MariaDB", startMariadb],
+])("After a switchover of %s", (_place, start) => {
+  let old: Server;
+  let next: Server;
+  beforeAll(async () => {
+    [old, next] = await Promise.all([start(), start()]);
+    for (const { port } of [old, next]) {
+      await askMysql(port, "create user app");
+      await askMysql(port, "grant all on test.* to app");
+      await askMysql(port, "create table charges (name varchar(20))");
+    }
+  });
+  afterAll(() => Promise.all([old, next].map((server) => server.close())));
+
+  /** Returns a pool with five idle connections to the old primary. Both servers have the fence in epoch 1. */
+  async function switchOver(user: string, isReadOnly: boolean) {
+    names += 1;
+    const name = `fees_${names}`;
+    let primary = old;
+    const stream = () => connect(primary.port, "127.0.0.1");
+    const pool = await open(0, { user, size: 5, isReadOnly, more: { stream } });
+    const replication = await open(next.port);
+    onTestFinished(() => void Promise.all([pool.end(), replication.end()]));
+    const options = { readOnlyPool: isReadOnly };
+    await askMysql(old.port, "set global read_only = 0");
+    const fence = await raiseFence(pool, name, { epoch: 1 }, options);
+    await raiseFence(replication, name, { epoch: 1 });
+    await Promise.all(Array.from({ length: 5 }, () => ask(pool, "do 0")));
+    await askMysql(old.port, "set global read_only = 1");
+    primary = next;
+    const charge = (client: Client) => ask(client, `insert into charges values ('${name}')`);
+    const count = async ({ port }: Server) =>
+      (await askMysql(port, "select 1 from charges where name = ?", name)).length;
+    return { pool, name, options, fence, charge, countCharges: () => Promise.all([old, next].map(count)) };
+  }
+
+  async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
+    const client = await Object(pool).getConnection();
+    const run = (statement: string) => ask(client, statement);
+    try {
+      await run("begin");
+      await fence.protect(run, () => work(client));
+      await run("commit");
+    } catch (error) {
+      await run("rollback");
+      throw error;
+    } finally {
+      client.release();
+    }
+  }
+
+  // The server lets `root` write despite `read_only`.
+  describe.each([
+    ["app", false],
+    ["app", true],
+    ["root", false],
+  ])("as the user %s (read-only pool: %s),", (user, isReadOnly) => {
+    test("raiseFence reaches the new primary in one call", async () => {
+      const { pool, name, options, charge, countCharges } = await switchOver(user, isReadOnly);
+      const fence = await raiseFence(pool, name, { epoch: 2 }, options);
+      await fence.transaction(charge);
+      expect(await countCharges()).toEqual([0, 1]);
+    });
+
+    test("only one call of fence.transaction fails", async () => {
+      const { fence, charge, countCharges } = await switchOver(user, isReadOnly);
+      await expect(fence.transaction(charge)).rejects.toThrow("read-only");
+      await Promise.all([fence.transaction(charge), fence.transaction(charge)]);
+      expect(await countCharges()).toEqual([0, 2]);
+    });
+
+    test("only one call of fence.protect fails", async () => {
+      const { pool, fence, charge, countCharges } = await switchOver(user, isReadOnly);
+      await expect(protect(pool, fence, charge)).rejects.toThrow("read-only");
+      await protect(pool, fence, charge);
+      expect(await countCharges()).toEqual([0, 1]);
+    });
+  });
+
+  test("raiseFence throws if the address still leads to the old primary", async () => {
+    const { name } = await switchOver("root", false);
+    const pool = await open(old.port);
+    onTestFinished(() => void pool.end());
+    expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("transaction");
+  });
+});
