@@ -95,12 +95,13 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       isBroken = true;
     };
     try {
-      if (variables["autocommit"] === 1) await run(rollback);
-      const answer = await run(`set ${change.join(", ")}`);
-      if (isInTransaction(answer)) {
+      const setVariables = `set ${change.join(", ")}`;
+      const wouldCommit = variables["autocommit"] === 1;
+      if (isInTransaction(await run(wouldCommit ? "do 0" : setVariables))) {
         warnOfLeftOpen();
         await run(rollback);
       }
+      if (wouldCommit) await run(setVariables);
       isBroken = false;
       return await use(run, discard, connection);
     } catch (error) {

@@ -13,11 +13,8 @@ const failedTransaction = "25P02";
 /** The two times are equal only in the first request of a transaction: see "Current Date/Time" in the manual. */
 const hasBegunEarlier = "transaction_timestamp() <> statement_timestamp()";
 
-/**
- * Ends the connection if it is in such a transaction, since nothing that we write there would be committed. After
- * `set role`, a connection may not even end itself.
- */
-export const endIfInTransaction: string = `select set_config('role', 'none', true), pg_terminate_backend(pg_backend_pid()) where ${hasBegunEarlier}`;
+const openText = `${mark}open`;
+const selectIfOpen = `select '${openText}' where ${hasBegunEarlier}`;
 
 /** Whether the error of our first request says that the connection was in a transaction already. */
 export function isLeftOpen(error: unknown): boolean {
@@ -27,7 +24,7 @@ export function isLeftOpen(error: unknown): boolean {
 /** Begins a new transaction. That takes one request, unless an open transaction must be rolled back first. */
 export async function beginAfresh(run: Run, modes: string): Promise<void> {
   try {
-    const answer = await run(`begin ${modes};\nselect '${mark}open' where ${hasBegunEarlier}`);
+    const answer = await run(`begin ${modes};\n${selectIfOpen}`);
     if (findMarked(answer).length === 0) return;
   } catch (error) {
     if (!isLeftOpen(error)) throw error;
@@ -44,16 +41,29 @@ export function setModesIfFresh(modes: string): string {
   return `set transaction ${modes} not deferrable`;
 }
 
+/** A rollback alone would make the server warn if no transaction is open. postgres.js 3 refuses the word `begin`. */
+const rollBackIfOpen = `${selectIfOpen};\nstart transaction;\nrollback`;
+
 /**
- * Repeats a request to the pool that has met an open transaction. The next connection may have one too, so the repeat
- * begins with a rollback. postgres.js 3 can report the end of a connection several times.
+ * Sends statements through the pool as one transaction of their own, and returns the texts with the mark that they
+ * select. The same request first rolls back a transaction that was left open, since the next one may get another
+ * connection.
+ *
+ * @remarks
+ * A transaction that has failed accepts only a rollback, so the request is then repeated with one at its beginning.
+ * postgres.js 3 can report the end of a connection several times.
  */
-export async function askAfresh(ask: Run, statements: string): Promise<unknown> {
+export async function askAfresh(ask: Run, statements: string): Promise<readonly string[]> {
   const mostRetries = 3;
   for (let retries = 0; ; retries++) {
     try {
-      return await ask(retries === 0 ? statements : `rollback;\n${statements}`);
+      const answer = await ask(`${retries === 0 ? rollBackIfOpen : "rollback"};\n${statements}`);
+      const texts = findMarked(answer).map((words) => mark + words.join(" "));
+      if (texts[0] !== openText) return texts;
+      warnOfLeftOpen();
+      return texts.slice(1);
     } catch (error) {
+      if (isLeftOpen(error)) warnOfLeftOpen();
       const mayBeLeftOpen = isLeftOpen(error) || connectionEnded.includes(codeOf(error));
       if (!mayBeLeftOpen || retries === mostRetries) throw error;
     }

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
 import { codeOf } from "../adapter.ts";
 import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
-import { askAfresh, endIfInTransaction } from "./postgres-left-open.ts";
+import { askAfresh } from "./postgres-left-open.ts";
 import {
   describeMissingTable,
   describeWritable,
@@ -67,7 +67,7 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
   if (!create) throw describeMissingTable(table, statement);
   let failure: unknown;
   try {
-    await ask(`${endIfInTransaction};\n${statement}`);
+    await ask(statement);
   } catch (error) {
     // It also fails if another process creates the table at the same moment.
     failure = error;
@@ -157,7 +157,6 @@ class PostgresRow implements FenceRow {
     const isLower = `name = ${this.#name} and epoch < ${epoch}`;
     const statements = [
       "set transaction isolation level read committed",
-      endIfInTransaction,
       `set local lock_timeout = ${patienceMs}`,
       "set local statement_timeout = 0",
       ...first,
@@ -191,8 +190,6 @@ async function isActive(ask: Run, backend: number, transaction: bigint): Promise
   const isOurs = `pid = ${backend} and backend_xid::text = '${transaction & 0xffff_ffffn}'`;
   const isWorking = "state = 'active' and wait_event_type is distinct from 'Client'";
   const statements = [
-    // Within one transaction, the view never changes.
-    endIfInTransaction,
     // A login sees the state of its own backends without a privilege, but not after `set role`.
     "set local role none",
     `select '${mark}active' from pg_stat_activity where ${isOurs} and ${isWorking}`,

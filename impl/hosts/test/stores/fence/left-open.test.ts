@@ -34,15 +34,19 @@ describe.skipIf(isPassedOver)("A transaction that was left open", () => {
         client.release?.();
       }
       const options = { table: `${name}_fences`, readOnlyPool: isReadOnly };
+      const warning = vi.spyOn(database, "warnOfLeftOpen");
+      onTestFinished(() => warning.mockRestore());
       await leaveOpen();
       await raiseFence(pool, name, { epoch: 1 }, options);
+      expect(warning).toHaveBeenCalledOnce();
       await leaveOpen();
-      const fence = await raiseFence(pool, name, { epoch: 2 }, options);
+      await raiseFence(pool, name, { epoch: 2 }, options);
+      const fence = await raiseFence(pool, name, { epoch: 3 }, options);
+      expect(warning).toHaveBeenCalledTimes(2);
       expect(await read()).toBe(0);
       // This client never frees a connection whose `begin` has failed.
       if (driver.name === "postgres-3" && what === "has failed") return;
-      const warning = vi.spyOn(database, "warnOfLeftOpen");
-      onTestFinished(() => warning.mockRestore());
+      warning.mockClear();
       await leaveOpen();
       await fence.transaction(add);
       expect(warning).toHaveBeenCalledOnce();
