@@ -14,6 +14,8 @@ export interface Database {
   openRow(place: RowPlace): Promise<FenceRow>;
   /** Calls `tryToRaise` over a connection beside the pool, and ends transactions. postgres.js cannot open one. */
   raiseBeside?(place: RowPlace, epoch: number, signal: AbortSignal): ReturnType<FenceRow["tryToRaise"]>;
+  /** Whether the pool has as many connections as it may have, and none is idle. */
+  isFull?(): boolean;
   /**
    * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
    *

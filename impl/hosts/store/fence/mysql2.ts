@@ -63,6 +63,12 @@ function retireConnections(pool: EventEmitter): void {
   if (!pool.listeners("release").includes(closeIfRetired)) pool.on("release", closeIfRetired);
 }
 
+function isFull(pool: object): boolean {
+  const { config, _allConnections: all, _freeConnections: idle } = Object(pool);
+  // The limit 0 means that there is none.
+  return config.connectionLimit > 0 && all?.length >= config.connectionLimit && idle?.length === 0;
+}
+
 /** The last words override the server's `completion_type`. */
 const rollback = "rollback and no chain no release";
 
@@ -139,6 +145,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
         return row.tryToRaise(epoch, true);
       });
     },
+    isFull: () => isFull(pool.pool),
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
     adopt: (run) => adoptWatched(pool.pool, driver, run),
     noteFailure(error) {

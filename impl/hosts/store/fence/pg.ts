@@ -14,6 +14,9 @@ import { adoptWatched, type Driver } from "./watched-pool.ts";
 
 /** The parts of a pool that are used. */
 export interface PgPool extends Pick<EventEmitter, "on" | "listeners"> {
+  readonly totalCount: number;
+  readonly idleCount: number;
+  readonly options?: { readonly max: number };
   connect(): Promise<Connection & { release(isBroken: boolean): void }>;
 }
 
@@ -103,6 +106,7 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
         return row.tryToRaise(epoch, true);
       });
     },
+    isFull: () => pool.idleCount === 0 && pool.totalCount >= Number(pool.options?.max),
     adopt: (run) =>
       isReadOnly
         ? { run }

@@ -57,6 +57,17 @@ test("raiseFence gives up after 30 seconds if the fence stays locked", async () 
   expect(performance.now()).toBe(30_000);
 });
 
+test("The wait for the pool does not count as a wait for a lock", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const lockedOnce = answerRaising(() => {
+    if (performance.now() > 0) return "1";
+    vi.advanceTimersByTime(60_000);
+    throw Object.assign(new Error("canceling statement due to lock timeout"), { code: "55P03" });
+  });
+  await expect(raiseFence(lockedOnce, "a", reign)).resolves.toBeDefined();
+});
+
 test("raiseFence waits for a full pool until its signal aborts, or for 30 seconds", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

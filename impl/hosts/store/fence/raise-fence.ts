@@ -1,12 +1,11 @@
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
-import type { Database } from "./database.ts";
+import { awaitPool, type Raising } from "./busy-pool.ts";
 import { createFence, describeRefusal, type Fence } from "./fence.ts";
 import { mostNameBytes } from "./mysql-row.ts";
 import { type FencePool, recognisePool } from "./pools.ts";
 import type { FenceRow, RowPlace } from "./row.ts";
-import { isFulfilledWithin } from "./time-limit.ts";
 
 /** The options of {@link raiseFence}. */
 export interface FenceOptions {
@@ -32,27 +31,10 @@ const kinds: Readonly<Record<keyof FenceOptions, Kind>> = { table: "string", cre
 
 /** How long to wait for a transaction that this user may not end, in milliseconds: about one default lease. */
 const mostForbiddenMs = 2_000;
-/** How long to wait for other locks, for an answer of the pool, and for the rollback of a large transaction. */
+/** How long to wait for other locks, and for the rollback of a large transaction. */
 const mostBlockedMs = 30_000;
-/** After how long without an answer the pool may be full. */
-const slowMs = 1_000;
-/** How long to wait before a full pool is asked again. */
-const repeatMs = 100;
-
-/** The messages with which full pools of `pg` and `mysql2` reject a request. These errors have no code. */
-const fullPool: readonly unknown[] = [
-  "timeout exceeded when trying to connect",
-  "No connections available.",
-  "Queue limit reached.",
-];
-
-/** One call of `raiseFence`. */
-interface Raising {
-  readonly database: Database;
-  readonly place: RowPlace;
-  readonly epoch: number;
-  readonly signal: AbortSignal | undefined;
-}
+/** One try waits about this long for a lock at most. If it takes longer, it has waited for the pool. */
+const mostTryMs = 1_000;
 
 /**
  * Shuts all earlier leaders out of your data in PostgreSQL, MySQL or MariaDB. Call it before the leader's first read.
@@ -60,7 +42,8 @@ interface Raising {
  *
  * @remarks
  * If an earlier leader is still inside a transaction after 100 milliseconds, its connection is ended, which rolls the
- * transaction back. Calling it again with the same epoch changes nothing.
+ * transaction back. Calling it again with the same epoch changes nothing. With `pg` and `mysql2`, it waits for a pool
+ * whose connections are all in use as long as the server answers.
  *
  * @param pool - of the database that has your data. The election may use any other store or host
  * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own
@@ -99,12 +82,17 @@ export async function raiseFence<Client>(
 /** Tries until the row has at least this epoch, and returns the epoch that it has. */
 async function raise(row: FenceRow, raising: Raising): Promise<number> {
   const { place, epoch, signal } = raising;
-  const begunMs = hostTime.steadyMs();
+  let waitedMs = 0;
+  async function tryOnce(endsTransactions: boolean): ReturnType<FenceRow["tryToRaise"]> {
+    const begunMs = hostTime.steadyMs();
+    const outcome = await awaitPool(() => row.tryToRaise(epoch, endsTransactions), raising);
+    waitedMs += Math.min(hostTime.steadyMs() - begunMs, mostTryMs);
+    return outcome;
+  }
   const locked = `raiseFence: the fence ${JSON.stringify(place.name)} is locked`;
-  let outcome = await awaitPool(() => row.tryToRaise(epoch, false), raising);
+  let outcome = await tryOnce(false);
   while (typeof outcome !== "number") {
     signal?.throwIfAborted();
-    const waitedMs = hostTime.steadyMs() - begunMs;
     if (outcome === "forbidden" && waitedMs >= mostForbiddenMs) {
       const cause = `${locked} by a transaction of an earlier leader, and this user may not end its connection`;
       const remedy = `Let all processes log in as the same user, or grant ${row.privilege}.`;
@@ -114,62 +102,10 @@ async function raise(row: FenceRow, raising: Raising): Promise<number> {
       const remedy = "Find what holds a lock on its table or row, such as a migration or a long rollback.";
       throw new HostError("transaction", `${locked}, and has been for ${mostBlockedMs} ms\n${remedy}`);
     }
-    outcome = await awaitPool(() => row.tryToRaise(epoch, outcome === "blocked"), raising);
+    outcome = await tryOnce(outcome === "blocked");
   }
   return outcome;
 }
-
-/**
- * Waits for a request to the pool. If it is slow or finds the pool full, the fence is also raised beside the pool, which
- * frees the statements that wait for an earlier leader. Only the pool's own answer counts.
- */
-async function awaitPool<Value>(
-  send: () => Promise<Value>,
-  { database, place, epoch, signal }: Raising,
-): Promise<Value> {
-  const over = new AbortController();
-  const request = repeatWhileFull(send, over.signal);
-  let needsTry = true;
-  let cause: unknown;
-  async function tryBeside(): Promise<void> {
-    needsTry = false;
-    try {
-      const outcome = await database.raiseBeside?.({ ...place, create: false }, epoch, over.signal);
-      needsTry = typeof outcome !== "number";
-    } catch (error) {
-      cause = error;
-      needsTry = true;
-    }
-  }
-  try {
-    // Counting the waits leaves out a pause of this process.
-    for (let waitedMs = slowMs; !(await isFulfilledWithin(request, slowMs)); waitedMs += slowMs) {
-      signal?.throwIfAborted();
-      if (waitedMs >= mostBlockedMs) throw new HostError("transaction", silentPool, { cause });
-      if (needsTry) void tryBeside();
-    }
-    return await request;
-  } finally {
-    over.abort();
-  }
-}
-
-/** Makes a full pool that rejects requests behave like one that lets them wait. */
-async function repeatWhileFull<Value>(send: () => Promise<Value>, signal: AbortSignal): Promise<Value> {
-  for (;;) {
-    signal.throwIfAborted();
-    try {
-      return await send();
-    } catch (error) {
-      // The error for a table that could not be created has the pool's error in `cause`.
-      if (![error, Object(error).cause].some((each) => fullPool.includes(Object(each).message))) throw error;
-    }
-    await new Promise<void>((resolve) => void hostTime.wait(repeatMs, resolve));
-  }
-}
-
-const silentPool =
-  "raiseFence: the pool has not answered for 30 seconds\nCheck the database. If statements that wait for a lock of an earlier leader fill the pool, give it more connections.";
 
 function checkPlace(name: unknown, options: FenceOptions): RowPlace {
   const {

@@ -16,7 +16,8 @@ export type LimitedRun = (statement: string, probe?: Probe) => Promise<unknown>;
 /** The error for a statement without an answer. */
 export class Silence extends HostError {
   constructor() {
-    const remedy = "Check the database and the network, and whether something locks the table of the fences.";
+    const remedy =
+      "Check the database and the network, and whether something locks the table of the fences. With postgres.js, check whether all connections of the pool are in use.";
     super("transaction", `a statement of the fence has had no answer for ${mostSeconds} seconds\n${remedy}`);
   }
 }
