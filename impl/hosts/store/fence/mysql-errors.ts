@@ -8,10 +8,13 @@ export const errors = {
   noThread: 1094,
   notOwner: 1095,
   noTable: 1146,
+  duringCommit: 1180,
+  noVariable: 1193,
   lockWait: 1205,
   deadlock: 1213,
   noSavepoint: 1305,
   readOnly: 1792,
+  notCertified: 3101,
 } as const;
 
 /** Whether an error has one of these numbers. Drizzle has the client's error in `cause`, Sequelize in `parent`. */
@@ -28,6 +31,17 @@ export async function runUnless(refusal: number, run: Run, statement: string): P
     if (hasNumber(error, [refusal])) return false;
     throw error;
   }
+}
+
+/**
+ * Whether the server has rolled back the whole transaction because of another one. Galera reports a conflict between
+ * nodes as a deadlock. If Group Replication has ended an idle transaction, its commit fails with the engine's number for
+ * a deadlock, 149, which is only in the text.
+ */
+export function isConflict(error: unknown): boolean {
+  const number = numberOfError(error);
+  if (number === errors.duringCommit) return /\b149\b/.test(Object(error).message);
+  return number === errors.deadlock || number === errors.notCertified;
 }
 
 class ReadOnlyServer extends HostError {

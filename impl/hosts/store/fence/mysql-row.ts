@@ -4,11 +4,14 @@
  * An ordinary user cannot see who has locked a row. So each transaction first counts itself in a further row, which has
  * the number of its connection. Where the uncommitted count differs from the committed one, a transaction is open. The
  * fence's own row has the connection 0.
+ *
+ * A cluster does not share locks between its nodes. `mysql-cluster.ts` explains what is added there.
  */
 import { hostTime } from "../../portable/time.ts";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
-import { checkPrimary, errors, runUnless } from "./mysql-errors.ts";
+import { findLocalConnection, isInCluster, LaneChooser, lanes, nodeBits } from "./mysql-cluster.ts";
+import { checkPrimary, errors, isConflict, runUnless } from "./mysql-errors.ts";
 import {
   describeMissingTable,
   describeWritable,
@@ -50,15 +53,10 @@ const restart: readonly string[] = [
   "start transaction read write",
 ];
 
-/** After a deadlock, the server has rolled back the whole transaction. */
-function isDeadlock(error: unknown): boolean {
-  return numberOfError(error) === errors.deadlock;
-}
-
 export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
   return lend(async (run) => {
     if (place.isReadOnly) await checkReadOnly(run);
-    return new MysqlRow(lend, await findOrCreateTable(run, place), place);
+    return new MysqlRow(lend, await findOrCreateTable(run, place), place, await isInCluster(run));
   });
 }
 
@@ -110,12 +108,15 @@ class MysqlRow implements FenceRow {
   readonly #table: string;
   /** The name as an expression. */
   readonly #name: string;
+  /** `null` on a single server. */
+  readonly #lanes: LaneChooser | null;
 
-  constructor(lend: Lend, table: string, place: RowPlace) {
+  constructor(lend: Lend, table: string, place: RowPlace, isCluster: boolean) {
     this.#place = place;
     this.#lend = lend;
     this.#table = table;
     this.#name = bytes(place.name);
+    this.#lanes = isCluster ? new LaneChooser(`${table} ${this.#name}`) : null;
   }
 
   async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
@@ -130,26 +131,46 @@ class MysqlRow implements FenceRow {
 
   #raise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
     return this.#lend(async (run) => {
-      const [readOnly] = await selectMarked(run, select("@@read_only"));
+      const [readOnly, node] = await selectMarked(run, select(`@@read_only, ${nodeBits}`));
       checkPrimary(readOnly!);
       await run("set transaction isolation level read uncommitted");
       const uncommitted = await this.#readEntries(run);
       // This read comes second. So if the fence is still lower, no transaction of the first read has a later epoch.
       const committed = await this.#readEntries(run, "set transaction isolation level read committed");
       const stored = committed.get("0")?.epoch;
-      if (stored !== undefined && stored >= epoch) return stored;
-      const open = [...uncommitted.keys()].filter(
-        (id) => id !== "0" && uncommitted.get(id)!.transactions !== committed.get(id)?.transactions,
-      );
+      if (stored !== undefined && stored > epoch) return stored;
+      if (stored === epoch && this.#hasRaisedLanes(committed, epoch)) return stored;
+      const open = [...uncommitted.keys()]
+        .filter((id) => uncommitted.get(id)!.transactions !== committed.get(id)?.transactions)
+        .flatMap((id) => findLocalConnection(id, node!) ?? []);
       // The server cannot wait for a lock for less than a second.
       if (open.length > 0 && !endsTransactions) return pause("blocked");
       if (!(await endConnections(run, open))) return "forbidden";
-      const raise = `insert into ${this.#table} (name, connection_id, epoch) values (${this.#name}, 0, ${epoch}) on duplicate key update epoch = greatest(epoch, ${epoch})`;
       const write = forWriting(run, this.#place);
-      if (!(await runUnlessLocked(write, raise))) return "blocked";
+      for (const statement of this.#listRaises(epoch)) {
+        if (!(await runUnlessLocked(write, statement))) return "blocked";
+      }
       await this.#forgetConnections(write, [...committed.keys()], epoch);
       return (await this.#readEntries(run)).get("0")?.epoch ?? "blocked";
     });
+  }
+
+  /**
+   * The statements that raise the fence. In a cluster, the first one keeps a busy old leader from beginning further
+   * transactions, each of which could make the second one fail. That one changes every row: the cluster would not
+   * certify a row that stays the same.
+   */
+  #listRaises(epoch: number): readonly string[] {
+    const raise = (ids: readonly string[]): string => {
+      const rows = ids.map((id) => `(${this.#name}, ${id}, ${epoch})`).join(", ");
+      return `insert into ${this.#table} (name, connection_id, epoch) values ${rows} on duplicate key update epoch = greatest(epoch, ${epoch})`;
+    };
+    if (this.#lanes === null) return [raise(["0"])];
+    return [raise(["0"]), `${raise(["0", ...lanes])}, transactions = transactions + 1`];
+  }
+
+  #hasRaisedLanes(entries: ReadonlyMap<string, Entry>, epoch: number): boolean {
+    return this.#lanes === null || lanes.every((lane) => (entries.get(lane)?.epoch ?? -1) >= epoch);
   }
 
   /** A transaction cannot change its mode, so a writable one takes its place. */
@@ -167,9 +188,16 @@ class MysqlRow implements FenceRow {
     let number = 1;
     while (savepoints.has(number)) number += 1;
     savepoints.add(number);
-    const forget = (): void => void savepoints.delete(number);
+    const taken = this.#lanes?.take();
+    function forget(): void {
+      savepoints.delete(number);
+      taken?.giveBack();
+    }
     try {
-      return { ...(await this.#lock(run, epoch, `savepoint interregnum_fence_${number}`)), forget };
+      const held = await this.#lock(run, epoch, `savepoint interregnum_fence_${number}`);
+      // An old leader that knows of the later epoch must not disturb the lanes of its successor.
+      if (taken !== undefined && held.epoch === epoch) await this.#countTransaction(run, taken.lane, epoch);
+      return { ...held, forget };
     } catch (error) {
       forget();
       throw error;
@@ -179,9 +207,8 @@ class MysqlRow implements FenceRow {
   /** A savepoint ends with its transaction, also after a deadlock or an implicit commit. */
   async #lock(run: Run, epoch: number, savepoint: string): Promise<RowLock> {
     await run(savepoint);
-    await run(
-      `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
-    );
+    const connection = this.#lanes === null ? "connection_id()" : `connection_id() + (${nodeBits})`;
+    await this.#countTransaction(run, connection, epoch);
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
     checkPrimary(readOnly!);
@@ -192,8 +219,15 @@ class MysqlRow implements FenceRow {
         if (isHeld && when === "first") await run(savepoint);
         return isHeld;
       },
-      wasRolledBack: async (error) => isDeadlock(error),
+      wasRolledBack: async (error) => isConflict(error),
     };
+  }
+
+  /** @param id - an expression for the `connection_id` of the row */
+  async #countTransaction(run: Run, id: string, epoch: number): Promise<void> {
+    await run(
+      `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, ${id}, ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
+    );
   }
 
   /** The rows of this fence, by the number of their connection. */
@@ -212,7 +246,7 @@ class MysqlRow implements FenceRow {
 
   /** Deletes the rows of earlier leaders' connections. If one is locked, the next leader tries again. */
   async #forgetConnections(run: Run, connections: readonly string[], epoch: number): Promise<void> {
-    const listed = connections.filter((id) => id !== "0").join(", ");
+    const listed = connections.filter((id) => id !== "0" && !lanes.includes(id)).join(", ");
     if (listed === "") return;
     const where = `name = ${this.#name} and connection_id in (${listed}) and epoch < ${epoch}`;
     // The server would scan a small table, and so lock the rows of other fences. Only this form of `delete` takes a hint.
@@ -226,10 +260,10 @@ function select(values: string): string {
 }
 
 /** Returns `false` if the user may not end one of the connections. */
-async function endConnections(run: Run, connections: readonly string[]): Promise<boolean> {
+async function endConnections(run: Run, connections: readonly bigint[]): Promise<boolean> {
   for (const id of connections) {
     try {
-      await run(`kill ${BigInt(id)}`);
+      await run(`kill ${id}`);
     } catch (error) {
       if (numberOfError(error) === errors.notOwner) return false;
       if (numberOfError(error) !== errors.noThread) throw error;
@@ -238,13 +272,13 @@ async function endConnections(run: Run, connections: readonly string[]): Promise
   return true;
 }
 
-/** Returns `false` if the statement has waited for a lock in vain. */
+/** Returns `false` if the statement has waited for a lock in vain, or has lost a conflict. */
 async function runUnlessLocked(run: Run, statement: string): Promise<boolean> {
   try {
     await run(statement);
     return true;
   } catch (error) {
-    if ([errors.lockWait, errors.deadlock].includes(numberOfError(error))) return false;
+    if (numberOfError(error) === errors.lockWait || isConflict(error)) return false;
     throw error;
   }
 }

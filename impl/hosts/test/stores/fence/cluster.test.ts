@@ -1,0 +1,170 @@
+// @module-tag long
+/** The old leader and the new one use different nodes of a cluster, as they can behind a load balancer. */
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { type Fence, type Isolation, raiseFence } from "../../../store/index.ts";
+import { hasGalera, startGalera, startGroup } from "../servers/mysql-clusters.ts";
+import type { Server } from "../servers/servers.ts";
+import { eventually } from "../servers/tools.ts";
+import { type Client, mysql2 } from "./pools.ts";
+import { createLatch, findCode, isPassedOver, servers, setUp } from "./set-up.ts";
+
+const driver = mysql2("mysql2/promise");
+const { ask } = driver;
+const lacksGalera = !hasGalera && process.env["INTERREGNUM_RUNTIMES"] !== "all";
+
+/** The codes of a transaction that is rolled back. A node that lags behind cannot see the later epoch yet. */
+const refusals = ["fenced", "ER_LOCK_DEADLOCK", "ER_TRANSACTION_ROLLBACK_DURING_COMMIT"];
+
+describe.skipIf(isPassedOver || lacksGalera).each([
+  ["Galera", "MariaDB", startGalera],
+  ["Group Replication", "MySQL", startGroup],
+] as const)("With %s", (_cluster, place, start) => {
+  let nodes: readonly Server[] = [];
+  beforeAll(async () => {
+    nodes = await start();
+    servers.set(place, nodes[0]!);
+  });
+  afterAll(() => Promise.all(nodes.map((node) => node.close())));
+
+  /** `pool` leads to the first node, where `old` is raised, and `far` leads to the second. */
+  async function lead() {
+    const given = await setUp(place, driver);
+    const { open, pool, name, read } = given;
+    const far = await open({}, nodes[1]!.port);
+    await ask(pool, `create table ${name}_events (id int primary key)`);
+    const old = await raiseFence(pool, name, { epoch: 1 });
+    await eventually(async () => expect(await readEpoch(far, name)).toBe(1));
+
+    /** Writes so much on the second node that the first one applies later writes only after a while. */
+    async function causeLag(): Promise<void> {
+      const digits = `(${Array.from({ length: 10 }, (_, digit) => `select ${digit} as n`).join(" union ")})`;
+      const tables = ["a", "b", "c", "d", "e"];
+      const id = tables.map((table, at) => `${table}.n * ${10 ** at}`).join(" + ");
+      await ask(far, `insert into ${name}_events select ${id} from ${tables.map((each) => `${digits} ${each}`)}`);
+    }
+
+    /** The totals of both nodes, once they have the epoch 2. */
+    async function readTotals(): Promise<readonly number[]> {
+      for (const each of [pool, far]) await eventually(async () => expect(await readEpoch(each, name)).toBe(2));
+      return [await read(pool), await read(far)];
+    }
+    return { ...given, far, old, causeLag, readTotals };
+  }
+
+  async function readEpoch(pool: Client, name: string): Promise<unknown> {
+    const rows = await ask(pool, `select epoch from interregnum_fences where name = '${name}' and connection_id = 0`);
+    return rows[0]?.["epoch"];
+  }
+
+  test("an old leader commits nothing on a node that has not applied the later epoch yet", async () => {
+    const { far, name, old, write, causeLag, readTotals } = await lead();
+    await causeLag();
+    await raiseFence(far, name, { epoch: 2 });
+    expect(refusals).toContain(await findCode(old.transaction((client) => write(client, 100))));
+    expect(await readTotals()).toEqual([0, 0]);
+  });
+
+  test.each([false, true])("its open transaction is rolled back (the node lags: %s)", async (lags) => {
+    const { far, name, old, stall, causeLag, readTotals } = await lead();
+    const stalled = await stall(old);
+    if (lags) await causeLag();
+    await raiseFence(far, name, { epoch: 2 });
+    if (!lags) expect(await readTotals()).toEqual([0, 0]);
+    expect(refusals).toContain(await stalled.finish());
+    expect(await readTotals()).toEqual([0, 0]);
+  });
+
+  test("so is a transaction of its own under protect", async () => {
+    const { pool, far, name, old, write, causeLag, readTotals } = await lead();
+    const client = await Object(pool).getConnection();
+    onTestFinished(() => client.destroy());
+    const run = (statement: string) => ask(client, statement);
+    await run("begin");
+    await old.protect(run, () => write(client, 100));
+    await causeLag();
+    await raiseFence(far, name, { epoch: 2 });
+    await expect(run("commit")).rejects.toThrow();
+    expect(await readTotals()).toEqual([0, 0]);
+  });
+
+  test("a new leader on a node that lags reads all that the old leader has committed", async () => {
+    const { pool, far, name, read, add, causeLag } = await lead();
+    const old = await raiseFence(far, name, { epoch: 2 });
+    await causeLag();
+    await old.transaction(add);
+    await raiseFence(pool, name, { epoch: 3 });
+    expect(await read(pool)).toBe(1);
+  });
+
+  test("a new leader gets past a paused leader on its own node", async () => {
+    const { pool, name, old, stall, readTotals } = await lead();
+    const stalled = await stall(old);
+    await raiseFence(pool, name, { epoch: 2 });
+    expect([await stalled.finish(), await readTotals()]).toEqual(["fenced", [0, 0]]);
+  });
+
+  test("no addition is lost while busy leaders replace each other, and no other connection is ended", async () => {
+    const { open, pool, far, name, read, add } = await lead();
+    // The numbers of these connections are also those of the leaders' connections on the other node.
+    const bystanders = await Promise.all(nodes.map(({ port }) => open({ size: 20 }, port)));
+    const listIds = async (each: Client) => {
+      const answers = await Promise.all(Array.from({ length: 20 }, () => ask(each, "select connection_id() as id")));
+      return answers.map((rows) => rows[0]!["id"]).sort();
+    };
+    const before = await Promise.all(bystanders.map(listIds));
+    let additions = 0;
+    async function work(fence: Fence<Client>): Promise<void> {
+      while ((await findCode(fence.transaction(add))) === "done") additions += 1;
+    }
+    let working = Promise.resolve();
+    for (let epoch = 2; epoch < 22; epoch++) {
+      const fence = await raiseFence(epoch % 2 === 0 ? far : pool, name, { epoch });
+      await working;
+      await fence.transaction(add);
+      additions += 1;
+      if (epoch < 21) working = work(fence);
+    }
+    expect(await read(pool)).toBe(additions);
+    expect(await Promise.all(bystanders.map(listIds))).toEqual(before);
+  });
+
+  test("a new leader gets past an old one that keeps all its connections busy on the other node", async () => {
+    const { far, name, old } = await lead();
+    let commits = 0;
+    async function loop(): Promise<void> {
+      while ((await findCode(old.transaction(() => {}))) !== "fenced") commits += 1;
+    }
+    const loops = Promise.all([loop(), loop(), loop(), loop()]);
+    await eventually(() => expect(commits).toBeGreaterThan(40));
+    await raiseFence(far, name, { epoch: 2 });
+    await loops;
+  });
+
+  test("raiseFence completes a raise that has written only the fence's own row, as 0.5.0 does", async () => {
+    const { far, name } = await lead();
+    await ask(far, `update interregnum_fences set epoch = 2 where name = '${name}' and connection_id = 0`);
+    await raiseFence(far, name, { epoch: 2 });
+    const epochs = await ask(
+      far,
+      `select epoch, count(*) as n from interregnum_fences where name = '${name}' group by 1`,
+    );
+    expect(epochs).toEqual([{ epoch: 2, n: 33 }]);
+  });
+
+  const levels: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
+  test.each(levels)(
+    "one leader runs several transactions at once on both nodes, at the level %s",
+    async (isolation) => {
+      const { far, name, old } = await lead();
+      const fences = [old, old, await raiseFence(far, name, { epoch: 1 })];
+      const latches = fences.map(createLatch);
+      const insert = async (client: Client, at: number): Promise<void> => {
+        await ask(client, `insert into ${name} values (${at + 2}, 0)`);
+        latches[at]!.open();
+        await Promise.all(latches.map(({ opened }) => opened));
+      };
+      const running = fences.map((fence, at) => findCode(fence.transaction((each) => insert(each, at), { isolation })));
+      expect(await Promise.all(running)).toEqual(["done", "done", "done"]);
+    },
+  );
+});
