@@ -14,6 +14,8 @@ export interface Database {
   openRow(place: RowPlace): Promise<FenceRow>;
   /** Calls `tryToRaise` over a connection beside the pool, and ends transactions. postgres.js cannot open one. */
   raiseBeside?(place: RowPlace, epoch: number, signal: AbortSignal): ReturnType<FenceRow["tryToRaise"]>;
+  /** Whether the pool has as many connections as it may have, and none is idle. */
+  isFull?(): boolean;
   /**
    * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
    *
@@ -23,6 +25,8 @@ export interface Database {
   transact<Value>(isolation: string | undefined, body: Body<Value>, isCommitting?: CommitCheck): Promise<Value>;
   /** Takes the function for a transaction of the user's own. */
   adopt(run: Run): Adopted;
+  /** Gets the error of such a transaction, which may show that the other connections of the pool are useless too. */
+  noteFailure?(error: unknown): void;
 }
 
 /** A transaction of the user's own, during one call of `protect`. */
