@@ -62,6 +62,11 @@ export interface MissingFault {
   readonly isImpossible?: true;
 }
 
+/** Whether an entry of the matrix has other parameters than the algorithm of its name, as `token-ring (bare)` has. */
+export function isVariant({ row, algorithm }: Entry): boolean {
+  return row !== algorithm;
+}
+
 /** Whether the options have left an entry its fault. */
 export function hasItsFault({ missingFault }: Entry): boolean {
   return missingFault === undefined;

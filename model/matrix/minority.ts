@@ -33,7 +33,8 @@ const claims = [always("process 2 does not lead", ({ processes }) => !leads(proc
 
 const scenario: Scenario = { ...calmScenario, links: bothWays([[1, 3]]) };
 
-const bothSides = "Both sides of a partition can elect a leader, since no majority is needed.";
+const bothSides =
+  "Both sides of a partition can elect a leader, since no majority is needed. To cut process 2 off from the start, run check with --links 1-3 and no crisis.";
 
 /**
  * Whether process 2 can come to lead, although it never reaches the two others. It is neither the first nor the highest

@@ -10,9 +10,9 @@
  * - A counterexample counts for every claim that it violates, with the bounds and the ticks that it needs.
  * - A verdict replaces a weaker one. A cell may have more ticks of its fault, and then has all runs with fewer.
  *
- * A cell has bounds of its own if the states are too many without them. So if such a cell has answered the question, the
- * planner gets only the effort of a row of `matrix`. That is enough for the graph in all epochs, for walks beyond the
- * bounds and for requests. With its whole effort, it would search for minutes, and end with the same answers.
+ * A cell has bounds or ticks of its own where the command's scenario is too large, or its fault too short. The cell then
+ * comes first, and the planner gets only the effort of a row of `matrix`. That is enough for the graph in all epochs,
+ * for walks beyond the bounds and for requests. With its whole effort, it would search for minutes, and add nothing.
  *
  * For example, Raft with PreVote has the default bound `term=1`, within which no leader is replaced after a restart.
  * The planner raises it, and does not finish. The cell has `term=3` and `inflight=4`, and decides every claim.
@@ -95,7 +95,7 @@ export function* decideWithCell(
   const early = isOwnScenario(scenario, question.scenario) ? yield* search(question) : undefined;
   const known = early?.search.verdicts.filter(({ claim }) => claims.includes(claim)) ?? [];
   const maxStates = usualStatesOfACell;
-  const effort = isAnswered(question, known) ? { maxStates, choice: chooseEffort({ maxStates }) } : {};
+  const effort = early === undefined ? {} : { maxStates, choice: chooseEffort({ maxStates }) };
   const decision = yield* plan(known, effort);
   const answers = early ?? (mayImprove(scenario, decision) ? yield* search(question) : undefined);
   return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);
@@ -105,12 +105,12 @@ export function* decideWithCell(
  * Does the same for a question of `matrix`, if the entry has a cell that covers it. A lower effort than the usual one,
  * and an expected table, keep their meaning.
  *
- * @param plan - begins the planner. If the cell has answered, no search need go beyond the limit on states
+ * @param plan - begins the planner. If the cell has come first, no search need go beyond the limit on states
  */
 export function decideWithCellOf(
   { cell, scenario, parameters, recorded }: Entry,
   { model, limits, isRecovery }: { readonly model: Model; readonly limits: Limits; readonly isRecovery: boolean },
-  plan: (isAnswered: boolean) => Generator<Progress, Decision>,
+  plan: (keepsLimit: boolean) => Generator<Progress, Decision>,
 ): Generator<Progress, Decision> {
   const claims = model.claims.map(({ name }) => name);
   if (cell === undefined || recorded !== undefined || measureEffort(limits) < 1) return plan(false);
@@ -127,16 +127,9 @@ export function hasClaims(cell: Entry, names: readonly string[], isRecovery: boo
 }
 
 function isOwnScenario(ofCell: Scenario, asked: Scenario): boolean {
-  const hasMoreTicks = !isPartOf(ofCell, { ...asked, bounds: {} });
+  const hasOtherTicks = !hasAllRuns(ofCell, asked) || !hasAllRuns(asked, ofCell);
   const isSame = isPartOf(ofCell, asked) && isPartOf(asked, ofCell);
-  return hasMoreTicks || (Object.keys(ofCell.bounds).length > 0 && !isSame);
-}
-
-/** The claims of recovery are one question, which any counterexample answers. */
-function isAnswered({ model, claims, isRecovery }: CellQuestion, known: readonly Verdict[]): boolean {
-  if (isRecovery && known.some(({ verdict }) => verdict === "violated")) return true;
-  const refutable = model.claims.filter(({ name, kind }) => kind !== "sometimes" && claims.includes(name));
-  return refutable.length > 0 && refutable.every(({ name }) => known.some(({ claim }) => claim === name));
+  return hasOtherTicks || (Object.keys(ofCell.bounds).length > 0 && !isSame);
 }
 
 function mayImprove(ofCell: Scenario, decision: Decision): boolean {

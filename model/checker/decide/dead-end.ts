@@ -25,8 +25,10 @@ const mostWalks = 10;
 const mostStepsOfAWalk = 300;
 const mostStates = 200_000;
 
-/** Many protocols come to rest once they have a leader. Their check must not take twice as long. */
 const leastStates = 500;
+
+/** Many protocols come to rest once they have a leader. Their check may take twice as long only if it is this small. */
+const statesOfASmallCheck = 20_000;
 const shareOfStates = 1 / 50;
 
 /** A run to a dead end in the scenario of a search. This costs nothing unless the search has met a terminal state. */
@@ -53,7 +55,8 @@ function searchDeadEnd(space: Space, search: Exploration, signal: Limits["signal
   const isCountExact = search.stopped === null && !search.symmetry && !search.relativeEpochs;
   const choose = choosingBy(1);
   const otherEnds = new Set<string>();
-  const few = Math.min(mostStates, Math.max(leastStates, search.states * shareOfStates));
+  const share = Math.max(Math.min(search.states, statesOfASmallCheck), search.states * shareOfStates);
+  const few = Math.min(mostStates, Math.max(leastStates, share));
   for (let walks = 0; walks < mostWalks; walks++) {
     const walk = new CheckedWalk(space, choose);
     while (!isDeadEnd(space, walk.state) && walk.actions.length < steps && walk.step() !== null);

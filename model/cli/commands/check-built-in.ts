@@ -1,13 +1,14 @@
 /** What the page of a built-in algorithm knows, and `check` uses: the scenario of a cell, and the proofs. */
 import { calm } from "../../../spec/crisis.ts";
 import type { Entry } from "../../catalogue/entry.ts";
-import { mustReturn } from "../../catalogue/recoveries.ts";
+import { lookedAtForRecovery, mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { isAboutRuns } from "../../checker/decide/index.ts";
+import { isAboutRuns, isOpenClaim, tickBudgets } from "../../checker/decide/index.ts";
 import { type Decision, judge, type Scenario } from "../../checker/index.ts";
 import { hasClaims } from "../../matrix/recorded-cell.ts";
 import type { Subject } from "../load/subject.ts";
 import { isUnchanged } from "../load/unchanged.ts";
+import { tickOptions } from "../options/scenario.ts";
 import { writeRecoveryOptions } from "../report/check-command.ts";
 import type { Call } from "../report/ending.ts";
 
@@ -57,14 +58,25 @@ export async function listProved(subject: Subject, decision: Decision): Promise<
 }
 
 /**
- * What the page of a cell says beside its claims, since a plain `check` shows neither: that a minority elects a leader,
- * and that recovery is a question of its own.
+ * What the page of a cell has beside the verdicts of a call: that a minority elects a leader, and the options with which
+ * the page decides recovery.
  */
-export async function describeRestOfPage(cell: Entry, { verdicts, stopped }: Decision): Promise<readonly string[]> {
+export async function describeRestOfPage(cell: Entry, decision: Decision): Promise<readonly string[]> {
+  const { verdicts, stopped } = decision;
   if (stopped === "interrupted") return [];
   const { describeMinority } = await import("../../matrix/minority.ts");
   const minority = describeMinority(cell, verdicts);
-  const isAsked = cell.crisis === calm.name || verdicts.some(isAboutRuns);
-  const recovery = `Recovery was not checked. To look for a livelock or a deadlock, add ${writeRecoveryOptions(cell)}.`;
-  return [...(minority === undefined ? [] : [minority]), ...(isAsked ? [] : [recovery])];
+  return [minority, adviseRecovery(cell, decision)].flatMap((sentence) => sentence ?? []);
+}
+
+function adviseRecovery(cell: Entry, { verdicts, scenario }: Decision): string | undefined {
+  const aboutRuns = verdicts.filter(isAboutRuns);
+  if (aboutRuns.length === 0) {
+    const advice = `Recovery was not checked. To look for a livelock or a deadlock, add ${writeRecoveryOptions(cell)}.`;
+    return cell.crisis === calm.name ? undefined : advice;
+  }
+  const ofPage = lookedAtForRecovery(cell).scenario;
+  const [shorter] = tickBudgets.filter((budget) => (ofPage[budget] ?? 0) < (scenario[budget] ?? 0));
+  if (shorter === undefined || !aboutRuns.some(isOpenClaim)) return undefined;
+  return `The algorithm's page decides recovery for a shorter fault. For that, add --${tickOptions[shorter]} ${ofPage[shorter]}.`;
 }

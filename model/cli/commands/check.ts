@@ -103,6 +103,7 @@ import { describeRestOfPage, findCell, listProved } from "./check-built-in.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
+import { findSplitBrain } from "./check-leaders.ts";
 
 const claimOptions = {
   claim: {
@@ -403,7 +404,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     });
   };
   const outputs = { given, request, subject, argument, terminal };
-  const { result, onFifo } = await terminal
+  const { result, onFifo, hasSplitBrain } = await terminal
     .interruptible(
       async (interruption) => {
         const signal = wasInterrupted || isAborted ? { aborted: true } : interruption;
@@ -415,7 +416,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
-        return { result, onFifo: easier === null ? undefined : await watched(easier, terminal, watching) };
+        const onFifo = easier === null ? undefined : await watched(easier, terminal, watching);
+        const isWarned = !subject.isBuiltIn && !given.json && !given.recovers && given.claim.length === 0;
+        return { result, onFifo, hasSplitBrain: isWarned && findSplitBrain(model, result, { signal }) };
       },
       subject.isBuiltIn ? undefined : mostCallSeconds,
     )
@@ -438,6 +441,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     ...told(subject, seconds),
     ...memory,
     hasLimit,
+    hasSplitBrain,
     hasNotes: given.notes,
     isSmoke: given.smoke,
     isNamed: given.claim.length > 0 || given.recovers,

@@ -1,14 +1,16 @@
 /** The last lines of a report: the result, what limits it, and the command to run next. */
 
+import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import type { Decision } from "../../checker/index.ts";
 import { listClaimArguments } from "../../output/text/claim-names.ts";
 import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
 import { quoted } from "../../output/text/shell.ts";
-import { printable } from "../../output/text/words.ts";
+import { plainName, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { settingOptions } from "../options/scenario.ts";
+import { isStuck } from "./alarms.ts";
 import { listLimits } from "./limits.ts";
-import { describeResult, isStuck, lacksOnlyBounds } from "./result.ts";
+import { describeResult, lacksOnlyBounds } from "./result.ts";
 import type { Advice } from "./summary.ts";
 import { findFirstViolation, isExpected } from "./verdicts.ts";
 
@@ -68,6 +70,8 @@ function suggestNext(
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
     return ["let it finish", ["check", subject, ...typed((name) => name !== "checkpoint" && name !== "resume")]];
+  if (advice.hasSplitBrain === true)
+    return ["see the run with two leaders", [...again, "--claim", plainName(atMostOneLeads().name)]];
   if (isStuck(result, advice) && !options.some(([name]) => name === "recovers"))
     return ["see a run that stays without a leader", [...again, "--recovers"]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);

@@ -7,6 +7,7 @@ import { quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Paint } from "../process/terminal.ts";
+import { describeAlarms } from "./alarms.ts";
 import { describeGrowth, growthInWords } from "./growth.ts";
 import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
 import { isUntested } from "./own-claims.ts";
@@ -55,29 +56,24 @@ export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boole
 /** The result of `check`, and how far the searches went. Each text begins a line. */
 export function describeResult(result: Decision, advice: Advice, paint: Paint): readonly string[] {
   const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
-  const stuck = isStuck(result, advice) ? "the protocol can get stuck without a leader" : undefined;
-  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, stuck, paint)];
+  const alarms = describeAlarms(result, advice);
+  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, alarms, paint)];
   const isExcused = status !== statusOf(result, false, advice.mustBeTested);
   const word = isExcused ? "No violation found" : chooseWord(result, status);
   const opening = word === "Undecided" && result.verdicts.length > 0 ? "no violation was found; " : "";
   const counts = `${opening}${tally(result.verdicts) || "there is no claim to check"}`;
-  const label = labelResult(word === "Passed" && stuck ? passedWithWarnings : word, status, paint);
+  const label = labelResult(word === "Passed" && alarms ? passedWithWarnings : word, status, paint);
   const isUnpromised = status === 1 && advice.isNamed !== true && judge(result).failed.length === 0;
   const sentences = isUnpromised
-    ? [paint("bold", describeUnpromised(result, advice, stuck)), explainUnpromised(result)]
+    ? [paint("bold", describeUnpromised(result, advice)), explainUnpromised(result)]
     : [
-        `${label} ${stuck ? `${stuck}; ` : ""}${counts}.`,
+        `${label} ${alarms ? `${alarms}; ` : ""}${counts}.`,
         ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
       ];
   const allTerms = describeAllTerms(result);
   const isSaid = allTerms.length > 0 && findDecidingSearch(result).isOneGraph === true && advice.hasNotes !== true;
   const scope = isSaid ? [] : describeScope(result, advice);
   return [...(isUnpromised ? sentences : [sentences.join(" ")]), ...scope, ...allTerms];
-}
-
-/** Whether a user's protocol has a deadlock. Several built-in algorithms elect only once, and promise no more. */
-export function isStuck({ deadEnd }: Decision, { isOwn }: Advice): boolean {
-  return isOwn === true && deadEnd !== undefined;
 }
 
 /** Why the status is 1, although no promise is broken. */
@@ -174,7 +170,7 @@ function explainStatus(
 
 function describeChosenBounds(
   { covered, growth, scenario }: Decision,
-  stuck: string | undefined,
+  alarms: string | undefined,
   paint: Paint,
 ): string {
   const { bounds } = covered!;
@@ -185,7 +181,7 @@ function describeChosenBounds(
   return [
     paint(
       "bold",
-      `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}${stuck ? `, but ${stuck}` : ""}.`,
+      `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}${alarms ? `, but ${alarms}` : ""}.`,
     ),
     `${cause}, so the checker chose ${which}, and exits with status 3.`,
     `To accept ${isOne ? "it" : "them"} as a pass, add ${writeBounds(bounds).join(" ")}.`,

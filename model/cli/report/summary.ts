@@ -19,6 +19,8 @@ export interface Advice {
   readonly model?: Model;
   /** The names of the claims that a proof covers in this scenario. */
   readonly proved?: readonly string[];
+  /** Whether a further search has found two leaders that no epoch tells apart, although no claim is about that. */
+  readonly hasSplitBrain?: boolean;
   /** Whether `--notes` was given. */
   readonly hasNotes?: boolean;
   /** Whether `--smoke` was given. */

@@ -71,6 +71,22 @@ test("A rare dead end is found among runs that end with a leader", () => {
   expect(deadEnd!.steps).toHaveLength(13);
 });
 
+test("In a small check, a dead end is found at any depth, although most runs end with a leader", () => {
+  // Only 600 timeouts of a in a row elect nobody.
+  const protocol: Model["protocol"] = {
+    ...idle.protocol,
+    init: () => 0,
+    step(_, state, event) {
+      if (typeof state !== "number" || state === 601) return [state];
+      const hasWon = event.type === "timeout" && event.timer === "b";
+      return hasWon ? [`leads after ${state}`] : [state + 1, setTimer("a"), setTimer("b")];
+    },
+    leadership: (_, state) => ({ leader: typeof state === "string" ? 1 : null }),
+  };
+  const { deadEnd } = decide({ ...idle, protocol }, { ...calmScenario, nodes: 1, timing: "asynchronous" });
+  expect(deadEnd!.steps).toHaveLength(602);
+});
+
 test.each<[string, Model, Scenario]>([
   ["all processes have crashed", right, { ...pair, crashes: 2 }],
   ["a request begins the election", { ...idle, requests: () => ["lead"] }, calmScenario],

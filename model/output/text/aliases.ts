@@ -11,6 +11,9 @@ export type Aliases = Readonly<Record<string, readonly string[]>>;
 export const algorithmAliases: Aliases = {
   "token-ring": ["ring"],
   bully: ["textbook Bully"],
+  "chang-roberts": ["LCR"],
+  zookeeper: ["Zab"],
+  viewstamped: ["VR", "VSR"],
   synod: ["single-decree Paxos"],
   "raft-production": ["Raft with PreVote"],
   "record-lease": ["lease over a database", "lease over a store"],
@@ -22,21 +25,22 @@ export const crisisAliases: Aliases = {
   "leader crash": ["crash", "crash-stop", "a node crashes", "a crash"],
   "crash and return": ["crash, restart", "restart", "crash-recovery", "crash and restart", "and restarts", "a restart"],
   amnesia: ["amnesia: disk wiped", "disk wiped", "disk loss"],
-  "lost message": ["loss", "message loss", "a lost message"],
+  "lost message": ["loss", "message loss", "packet loss", "a lost message"],
   "duplicated message": ["duplication"],
   "reordered messages": ["reordering"],
   "slow network": ["asynchrony", "asynchronous", "asynchronous network"],
-  partition: ["network partition", "a partition"],
+  partition: ["network partition", "netsplit", "a partition"],
   "torn step": ["torn step: half sent", "crash during a send"],
   "lost write": ["lost write to disk"],
-  "paused process": ["pause", "a pause"],
+  "paused process": ["pause", "a pause", "GC pause"],
+  "fast clock": ["clock drift", "clock skew"],
   "missing link": ["missing link: 2 to 3", "one link down", "a link is down", "partial partition"],
   "late messages": ["delay", "bounded delay"],
 };
 
 /** The names of claims in the literature. */
 export const claimAliases: Aliases = {
-  "at most one leads": ["mutual exclusion"],
+  "at most one leads": ["mutual exclusion", "split brain", "no split brain"],
   "one leader per epoch": ["election safety", "one leader per term"],
   "leaders are up to date": ["election restriction"],
   "leaders only append": ["leader append-only"],

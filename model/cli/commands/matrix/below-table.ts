@@ -30,6 +30,9 @@ export function groupFindings(findings: readonly Finding[]): ReadonlyMap<string,
 
 /** Such as `under amnesia, lost write` or `in every row but calm`. Commas join them, since some names have an “and”. */
 export function nameRows(some: readonly Entry[], all: readonly Entry[]): string {
+  const ofVariant = all.filter(({ row }) => row === some[0]?.row);
+  if (ofVariant.length < all.length && some.length > 2 && some.every((entry) => ofVariant.includes(entry)))
+    return `for ${some[0]!.row}, ${nameRows(some, ofVariant)}`;
   const name = (entries: readonly Entry[]): string => {
     const isInEveryVariant = ({ crisis }: Entry): boolean =>
       all.every((other) => other.crisis !== crisis || entries.includes(other));

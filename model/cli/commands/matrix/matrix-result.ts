@@ -1,6 +1,6 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 
-import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, isVariant } from "../../../catalogue/entry.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
@@ -153,9 +153,11 @@ function describeInterruption({ entries, rows, announced }: Table, broken: strin
   return `so far, ${broken ?? early ?? "no promise is broken"}.${missing}`;
 }
 
-/** The failures that break no promise, except for the alarms, and what makes them all count. */
-function describeUncounted(table: Table): readonly string[] {
-  const { all, refused, entries } = table;
+/** The failures that break no promise, except for the alarms and those of variants, and what makes them all count. */
+function describeUncounted(whole: Table): readonly string[] {
+  const { all, refused } = whole;
+  const entries = whole.entries.filter((entry) => !isVariant(entry));
+  const table = { ...whole, entries, cells: whole.cells.filter(({ entry }) => !isVariant(entry)) };
   const broken = listBroken(all, refused).map(([, entry]) => entry);
   const split = findRows(table, "leaders", (cell) => isFailure(cell) && !isAlarming(cell));
   const lost = findRows(table, "recovery", (cell) => isFailure(cell) && !isOpen(cell) && !isAlarming(cell));

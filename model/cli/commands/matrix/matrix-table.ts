@@ -3,7 +3,7 @@
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
 import { slowNetwork } from "../../../../spec/crisis.ts";
 import { findCrisis, isFurther, isIncludedIn } from "../../../catalogue/crises.ts";
-import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, isVariant } from "../../../catalogue/entry.ts";
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise, markOf } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";
@@ -97,7 +97,8 @@ export class GrowingTable {
   #variant: Entry["row"] | undefined;
 
   constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal, hasNotes = false) {
-    const variants = [...new Set(entries.map(({ row }) => row))];
+    const defaultFirst = entries.toSorted((a, b) => Number(isVariant(a)) - Number(isVariant(b)));
+    const variants = [...new Set(defaultFirst.map(({ row }) => row))];
     this.#subject = subject;
     this.#entries = variants.flatMap((variant) => entries.filter(({ row }) => row === variant).sort(compareRows));
     this.#hasRecovery = hasRecovery;

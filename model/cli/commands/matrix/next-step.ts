@@ -1,8 +1,10 @@
 /** The one command that ends the report of a matrix. */
 
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { storeCrash } from "../../../../spec/crisis.ts";
 import { namedCrises } from "../../../catalogue/crises.ts";
+import { isVariant } from "../../../catalogue/entry.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { hazards } from "../../../checker/semantics/scenario.ts";
@@ -32,7 +34,8 @@ type Step = readonly [purpose: string, command: string];
 function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   const { all, refused, announced, isCutShort } = outcome;
   const isNamed = call.options.some(([name]) => name === "crisis");
-  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one) || isAlarming(one));
+  const failures = sortFailures(all).filter((one) => !isVariant(one.entry) || isBrokenPromise(one));
+  const cell = failures.find((one) => isNamed || isWithinPremises(one) || isAlarming(one));
   const isBroken = cell !== undefined && isBrokenPromise(cell);
   const entries = all.map(({ entry }) => entry);
   const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
@@ -96,7 +99,7 @@ function nameRun({ entry, claim, column, word }: Cell): string {
 /**
  * The failures that {@link isExcused} accepts come last. Of the others, broken promises come first, and then *two* and *stuck*.
  * Within each group the mildest fault comes first: the one with the fewest hazards, and then the earliest row. Under the
- * same fault, the most serious answer comes first, and then the shortest run.
+ * same fault, the most serious answer comes first, then a claim about two leaders, and then the shortest run.
  */
 export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
   const findGroup = (cell: Cell): number => (isBrokenPromise(cell) ? 0 : isGrave(cell) ? 1 : 2);
@@ -115,8 +118,13 @@ export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
         countHazards(a) - countHazards(b) ||
         findRow(a) - findRow(b) ||
         meanings[a.word].seriousness! - meanings[b.word].seriousness! ||
+        Number(isAboutLeaders(b)) - Number(isAboutLeaders(a)) ||
         countSteps(a) - countSteps(b),
     );
+}
+
+function isAboutLeaders({ claim }: Cell): boolean {
+  return claim === atMostOneLeads().name || claim === oneLeaderPerEpoch().name;
 }
 
 /** Only a claim can promise something for a disk that forgets. Without time or its store, no election is sure to end. */
