@@ -2,6 +2,7 @@
 import type { Protocol, ProtocolWithDefaults } from "../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
 import { findClusterMistake, type ListUse } from "./check-cluster.ts";
+import { checkStored } from "./check-stored.ts";
 import { type Defaulted, refuse, withDefaults } from "./defaults.ts";
 
 /** A reducer that may rely on a right and complete cluster, and what that means for it. */
@@ -80,34 +81,4 @@ function isEmpty(given: unknown, first: unknown): boolean {
 
 function isEmptyObject(value: unknown): boolean {
   return typeof value === "object" && value?.constructor === Object && Object.keys(value).length === 0;
-}
-
-/**
- * Throws unless a process can have stored this value. From another one it would read nothing, and forget its votes.
- *
- * @param first - what it stores at its first start
- */
-function checkStored<V extends Vocabulary>(
-  protocol: Protocol<V>,
-  cluster: Cluster<V>,
-  first: V["Durable"],
-  given: V["Durable"],
-): void {
-  function refuseStored(detail = ""): never {
-    const remedy = "Give that value itself. Await a promise, take it out of a row, and read a text with JSON.parse.";
-    refuse(protocol, `the stored state is not what durable() has returned\n${remedy}${detail}`);
-  }
-  // A process that stores nothing ignores what it gets.
-  if (first === null || first === undefined) return;
-  if (typeof first !== typeof given) refuseStored();
-  if (typeof first !== "object") return;
-  let keys: readonly string[];
-  try {
-    keys = Object.keys(Object(protocol.durable(protocol.init(cluster, given))));
-  } catch (error) {
-    // If a changed copy cannot restart at all, this throws its own error.
-    protocol.init(cluster, first);
-    refuseStored(` If you did, correct init, which throws ${String(error)}`);
-  }
-  if (keys.length > 0 && !keys.some((key) => key in Object(given))) refuseStored();
 }
