@@ -6,8 +6,15 @@ import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
 export interface Defaulted<V extends Vocabulary> extends Protocol<V> {
   /** The default parameters; absent if the algorithm has no parameters. */
   readonly defaults?: V["Parameters"];
-  /** The parameters that stay unset if an object leaves them out. Released programs rely on such a switch being off. */
-  readonly notFilled?: readonly (keyof V["Parameters"])[];
+  /**
+   * The `switches` are off if an object of parameters leaves them out, since released programs rely on that. `others`
+   * lists the other parameters that these programs know. An object with any further parameter of `defaults` cannot come
+   * from such a program, so it gets all defaults.
+   */
+  readonly notFilled?: {
+    readonly switches: readonly (keyof V["Parameters"])[];
+    readonly others: readonly (keyof V["Parameters"])[];
+  };
 }
 
 export function withDefaults<V extends Vocabulary>(definition: Defaulted<V>): ProtocolWithDefaults<V> {
@@ -59,16 +66,22 @@ function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, { fill, fin
 
 function createFilling<V extends Vocabulary>(definition: Defaulted<V>): Filling {
   const defaults = definition.defaults as Values;
-  const notFilled = (definition.notFilled ?? []) as readonly string[];
-  const filled = Object.keys(defaults).filter((key) => !notFilled.includes(key));
-  const known = [...filled, ...notFilled];
+  const switches = (definition.notFilled?.switches ?? []) as readonly string[];
+  const others = (definition.notFilled?.others ?? []) as readonly string[];
+  const added = Object.keys(defaults).filter((key) => !switches.includes(key) && !others.includes(key));
+  // The result is filled again at each call, and then has the added parameters. So it must say which switches are off.
+  const filled = Object.keys(defaults).filter((key) => added.length > 0 || !switches.includes(key));
+  const known = [...new Set([...filled, ...switches])];
+  const off = Object.fromEntries(switches.filter((key) => defaults[key] === true).map((key) => [key, false]));
   const findUnknown = (given: Values): string | undefined => Object.keys(given).find((key) => !known.includes(key));
   return {
     fill(given: Values | null | undefined) {
       if (given === undefined || given === null) return defaults;
       if (filled.every((key) => given[key] !== undefined)) return given;
       if (findUnknown(given) !== undefined) return null;
-      const values = filled.map((key) => [key, given[key] ?? defaults[key]]);
+      const hasAdded = added.some((key) => given[key] !== undefined);
+      const missing = hasAdded ? defaults : { ...defaults, ...off };
+      const values = filled.map((key) => [key, given[key] ?? missing[key]]);
       return { ...given, ...Object.fromEntries(values) };
     },
     findMistake: (given: Values) =>

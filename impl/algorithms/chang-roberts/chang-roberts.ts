@@ -57,7 +57,7 @@ export const changRoberts: ProtocolWithDefaults<ChangRoberts> = defineAlgorithm<
   usesList: ["numbers", "places"],
   namesInParameters: { initiators: "values" },
   defaults: changRobertsDefaults,
-  notFilled: ["initiators", "announce"],
+  notFilled: { switches: ["initiators", "announce"], others: [] },
 });
 
 /** A candidate, or the elected process: it drops lower ids. */
