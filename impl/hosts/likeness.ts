@@ -18,6 +18,7 @@ import type { Cluster } from "../../spec/vocabulary.ts";
 import { findTraits, listWithTraits, type Marks } from "../algorithms/requirements.ts";
 import { HostError } from "./error.ts";
 import { raised, startsFromDisk } from "./first-epoch.ts";
+import { listMisread } from "./ignored-parameters.ts";
 import { findRequirements } from "./needs.ts";
 import { type Rehearsed, rehearse } from "./rehearsal.ts";
 
@@ -45,6 +46,8 @@ export function checkCopy(model: Hosted, cluster: Cluster): void {
   }
   // Without rising epochs, as in a token ring without generations, nothing depends on the first one.
   if (model.hostEpochs === undefined || cannotSkip || requirements.lacks.includes("rising epochs")) return;
+  // With such a parameter, the original has no first epoch either. The host warns of the parameter.
+  if (listMisread(model.protocol, cluster).length > 0) return;
   const mistake = findEpochsMistake(model, { ...cluster, self: cluster.processes[0]! });
   if (mistake === null) return;
   const otherwise = "Or remove hostEpochs from the model. Epochs then begin again when the disks are lost.";

@@ -1,6 +1,8 @@
 /** Reads what a protocol needs from a host, and explains what it lacks. */
 import type { Capability, HostNeed, HostRequirements } from "../../spec/host-requirements.ts";
 import type { Model } from "../../spec/model.ts";
+import { fillParameters } from "../../spec/parameters.ts";
+import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
 import { HostError } from "./error.ts";
 import { isOurName, recogniseWrapper } from "./wrappers.ts";
@@ -25,6 +27,8 @@ const allNeeds: readonly HostNeed[] = [
   "one order",
 ];
 
+const allCapabilities: readonly Capability[] = ["failover", "rising epochs", "restart of all"];
+
 /**
  * What an algorithm needs and lacks in a cluster. A protocol that does not say is taken to rely on time and order,
  * unless it wraps one of ours.
@@ -43,7 +47,7 @@ export function findRequirements(
     return { needs, lacks: [], isAssumed: true };
   }
   checkWords(name, "needs", declared?.needs, allNeeds);
-  checkWords(name, "lacks", declared.lacks, Object.keys(limits));
+  checkWords(name, "lacks", declared.lacks, allCapabilities);
   const { needs, lacks } = declared;
   if (!needs.includes("highest epoch") || epochs?.durable !== undefined) return declared;
   // Without `epochs.durable`, a host cannot boot a process in a later epoch.
@@ -72,7 +76,12 @@ const limits: Readonly<Record<Capability, string>> = {
 };
 
 /** The warning at the start; `null` if the algorithm lacks nothing. */
-export function describeLacks(name: string, { lacks, isAssumed, isRecognised }: Requirements): HostError | null {
+export function describeLacks(
+  protocol: Protocol,
+  cluster: Cluster,
+  { lacks, isAssumed, isRecognised }: Requirements,
+): HostError | null {
+  const { name } = protocol;
   const what = lacks.map((lack) => limits[lack]).join(", and ");
   if ((isAssumed || isRecognised) && isOurName(name)) {
     const whose = isAssumed ? "your own" : `ours${what === "" ? "" : `, which ${what}`}`;
@@ -81,7 +90,23 @@ export function describeLacks(name: string, { lacks, isAssumed, isRecognised }: 
       `the protocol ${name} has no hostRequirements, so the host takes it for ${whose}\nIf it wraps ours, copy that function from this version of the package. Otherwise give it another name.`,
     );
   }
-  return what === "" ? null : new HostError("algorithm", `${name} ${what}\nUse Raft if you need that.`);
+  if (what === "") return null;
+  const remedies = lacks.map((lack) => {
+    const setting = findSetting(protocol, cluster, lack);
+    return setting === undefined ? "Use Raft if you need that." : `For ${lack}, put ${setting} into parameters.`;
+  });
+  return new HostError("algorithm", `${name} ${what}\n${[...new Set(remedies)].join(" ")}`);
+}
+
+/** Tries each switch of the protocol's defaults the other way. Returns one that ends this lack, such as `skip: true`. */
+function findSetting(protocol: Protocol, cluster: Cluster, lack: Capability): string | undefined {
+  const defaults = Object(fillParameters(protocol, null));
+  const given = Object(cluster.parameters);
+  const hasLack = (parameters: unknown): boolean | undefined =>
+    protocol.hostRequirements?.({ ...cluster, parameters }).lacks.includes(lack);
+  const switches = Object.keys(defaults).filter((key) => typeof defaults[key] === "boolean");
+  const cause = switches.find((key) => hasLack(given) && !hasLack({ ...given, [key]: !given[key] }));
+  return cause === undefined ? undefined : `${cause}: ${!given[cause]}`;
 }
 
 /** Why an algorithm may be unable to elect however well all works, a line break, and the remedy; `null` if it is able. */

@@ -50,6 +50,21 @@ export function replaceNames(
   });
 }
 
+/** Each mention of a process in the parameters. */
+export function listMentions(protocol: Declaring, parameters: unknown): readonly Mention[] {
+  const mentions: Mention[] = [];
+  replaceNames(protocol, parameters, (mention) => {
+    mentions.push(mention);
+    return mention.name;
+  });
+  return mentions;
+}
+
+/** Whether a value keeps its content outside its fields, so that no name in it is replaced. */
+export function isCollection(value: unknown): value is ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> {
+  return value instanceof Map || value instanceof Set;
+}
+
 /** A text or a number in a field stays, as in `{ phase1: "majorities" }` or `{ term: 1 }`. */
 function replaceValues(value: unknown, replace: (name: string | number) => unknown): unknown {
   if (typeof value === "string" || typeof value === "number") return replace(value);

@@ -7,6 +7,7 @@ import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
 import { findModelMistake } from "../given-algorithm.ts";
+import { listParameterWarnings } from "../ignored-parameters.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
 import { checkCopy } from "../likeness.ts";
 import { describeLacks, findRequirements } from "../needs.ts";
@@ -27,7 +28,7 @@ export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
   readonly size: number;
   /** The seed: an integer of at least 0, 0 by default. The same seed gives the same run. */
   readonly seed?: number;
-  /** The parameters; those of the algorithm by default. */
+  /** The parameters; those of the model by default. Our algorithms and their copies also take only some of them. */
   readonly parameters?: V["Parameters"];
   /**
    * The shortest and the longest time that a message takes, in ticks: more than 0, and no more than
@@ -237,9 +238,13 @@ recogniseCopies(MemoryCluster, "MemoryCluster");
  * cluster.leaders.length; // 1
  * ```
  */
-export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
+export function createMemoryCluster<V extends Vocabulary>(
+  given:
+    | MemoryOptions<V>
+    | (Omit<MemoryOptions<V>, "parameters"> & { readonly parameters: NoInfer<Partial<V["Parameters"]>> }),
+): MemoryCluster {
   const caller: Caller = { name: "createMemoryCluster", fail: (message) => new RangeError(message) };
-  const options = readOptions(given, kinds, caller);
+  const options = readOptions(given as MemoryOptions<V>, kinds, caller);
   const {
     algorithm,
     size,
@@ -271,14 +276,17 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const anyOptions = options as unknown as MemoryOptions<Vocabulary>;
   const anyAlgorithm = hostAlgorithm(algorithm as unknown as Model);
-  const parameters = fillParameters(algorithm.protocol, options.parameters ?? algorithm.parameters ?? null);
+  const chosen = options.parameters ?? algorithm.parameters ?? null;
+  const parameters = fillParameters(algorithm.protocol, chosen);
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };
   checkCopy(anyAlgorithm, cluster);
   checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
+  for (const warning of listParameterWarnings(caller.name, anyAlgorithm.protocol, cluster, chosen))
+    warn(options.onWarning, warning);
   const requirements = findRequirements(anyAlgorithm, cluster);
-  const lacks = describeLacks(anyAlgorithm.protocol.name, requirements);
+  const lacks = describeLacks(anyAlgorithm.protocol, cluster, requirements);
   if (lacks !== null) warn(options.onWarning, lacks);
   return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
 }

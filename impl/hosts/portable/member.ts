@@ -291,7 +291,7 @@ export class Member {
     await this.#gate.open();
     const isFirst = !this.#gate.mustRead && this.#files.kept?.durable === undefined;
     if (isFirst) checkFirstEpoch(this.#options.algorithm, this.#cluster, this.#options, "createElector");
-    const lacks = describeLacks(this.#protocol.name, this.#requirements);
+    const lacks = describeLacks(this.#protocol, this.#cluster, this.#requirements);
     if (lacks !== null) this.#errors.warn(lacks);
     this.#herald.update();
     // Boot later, so that the caller can add its listeners first.

@@ -11,8 +11,7 @@
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
-import { findPlaces, type Mention, replaceNames, type WithNames } from "../parameter-names.ts";
-import { type WarningOptions, warn } from "../warnings.ts";
+import { findPlaces, isCollection, type Mention, replaceNames, type WithNames } from "../parameter-names.ts";
 import { numberOf } from "./names.ts";
 
 /** The same options, with names of processes in `parameters`. */
@@ -21,7 +20,7 @@ export type WithNamedParameters<Options, V extends Vocabulary> = Omit<Options, "
 };
 
 /**
- * The parameters with numbers in place of names.
+ * The parameters with numbers in place of names, and a warning for each name that has stayed.
  *
  * @param listed - the names or numbers of all processes
  * @throws HostError `option`
@@ -30,23 +29,25 @@ export function numberParameters(
   protocol: Protocol,
   given: unknown,
   listed: readonly string[],
-  { onWarning }: WarningOptions,
-): unknown {
+): { readonly parameters: unknown; readonly warnings: readonly HostError[] } {
   const parameters = replaceNames(protocol, given, (mention) => findNumber(mention, listed));
   const names = listed.filter((name) => !isNumeral(name));
-  if (names.length === 0) return parameters;
+  const warnings: HostError[] = [];
+  if (names.length === 0) return { parameters, warnings };
   const isRecord = Object(parameters) === parameters && !Array.isArray(parameters);
   const parts = isRecord ? Object.entries(parameters as object) : [["", parameters] as const];
   for (const [parameter, value] of parts) {
     const places = findPlaces(protocol, parameter);
+    // `ignored-parameters.ts` warns of these.
+    if (isCollection(value) && places !== null && places.length > 0) continue;
     // Parameters that the protocol does not describe may themselves be an object by process.
     const name = findName(places === null ? [parameter, value] : value, names);
     if (name === undefined || places?.includes("text")) continue;
     const error = describeUnread(protocol.name, parameter, name);
     if (places?.length === 0) throw error;
-    warn(onWarning, error);
+    warnings.push(error);
   }
-  return parameters;
+  return { parameters, warnings };
 }
 
 function findNumber({ parameter, name }: Mention, listed: readonly string[]): unknown {
@@ -66,7 +67,7 @@ function findName(value: unknown, names: readonly string[], seen: Set<unknown> =
   if (typeof value !== "object" || value === null) return names.find((name) => name === value);
   if (seen.has(value)) return undefined;
   seen.add(value);
-  const parts: readonly unknown[] = Object.entries(value).flat();
+  const parts: readonly unknown[] = isCollection(value) ? [...value] : Object.entries(value).flat();
   return parts.map((part) => findName(part, names, seen)).find((name) => name !== undefined);
 }
 

@@ -6,12 +6,13 @@ import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
 import { findModelMistake } from "../given-algorithm.ts";
+import { listParameterWarnings } from "../ignored-parameters.ts";
 import { type Kind, warnOfIgnored } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
 import { restTicks } from "../runner.ts";
-import type { WarningOptions } from "../warnings.ts";
+import { type WarningOptions, warn } from "../warnings.ts";
 import { isOurName } from "../wrappers.ts";
 import { HostError } from "./error.ts";
 import { numberParameters } from "./named-parameters.ts";
@@ -167,7 +168,7 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const isOurs = isProduction(algorithm, { self: id, processes: ids, parameters: null });
   const written = isOurs ? completeParameters(chosen, algorithm.parameters) : chosen;
   const withDefaults = fillParameters(algorithm.protocol, written);
-  const filled = numberParameters(algorithm.protocol, withDefaults, listed, given);
+  const { parameters: filled, warnings } = numberParameters(algorithm.protocol, withDefaults, listed);
   // Processes compare their parameters, and those of earlier releases send them without the defaults.
   const parameters = filled === withDefaults ? written : filled;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
@@ -178,7 +179,11 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
     isMessage: isMessage as MessageTest,
     parameters,
   } as Checked["options"];
-  checkSetup(hosted, { self: id, processes: ids, parameters: filled }, names);
+  const own = { self: id, processes: ids, parameters: filled };
+  checkSetup(hosted, own, names);
+  // The warnings come after that check. Otherwise they would give advice on a parameter that is only misspelt.
+  const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
+  for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));
   // Released wrappers of the default algorithm give no test, and do not expect further calls of their `step`.
   if (given.isMessage === undefined && !isStandard) checkMessageTest(hosted, options.isMessage);
   const mostMs = Math.floor(

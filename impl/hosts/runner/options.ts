@@ -3,12 +3,12 @@ import type { Leadership, PartialCluster, Protocol } from "../../../spec/protoco
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { mostWaitMs } from "../clock.ts";
 import { HostError } from "../error.ts";
+import { listParameterWarnings } from "../ignored-parameters.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { findRequirements, type Requirements } from "../needs.ts";
 import { mostTicks } from "../runner.ts";
 import { warn } from "../warnings.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
-import { warnOfStrangers } from "./strangers.ts";
 
 declare const setTimeout: ((then: () => void, ms: number) => unknown) | undefined;
 declare const clearTimeout: ((timeout: unknown) => void) | undefined;
@@ -91,7 +91,8 @@ export function readSettings(given: RunnerOptions): Settings {
   demandFunctions("clock", clock, ["now", "wait"]);
   // Our algorithms check their cluster here. The caller should get that error, and not `onError` later.
   protocol.init(cluster);
-  warnOfStrangers(options, cluster);
+  for (const warning of listParameterWarnings(name, options.protocol, cluster, cluster.parameters))
+    warn(options.onWarning, warning);
   checkTick(tickMs, Math.max(1, ...Object.values(protocol.timers(cluster)).map(mostTicks)));
   if (protocol.hostRequirements?.(cluster).needs.includes("highest epoch")) {
     const what = `in a runner, a new leader of ${protocol.name} can have a lower epoch than the last`;

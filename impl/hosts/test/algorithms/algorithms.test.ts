@@ -31,12 +31,12 @@ test.each(Object.entries(registry))(
     for (const self of cluster.processes) {
       const recognised = findRequirements({ ...model, protocol }, { ...cluster, self });
       expect(recognised).toEqual({ ...requirementsByName[name], isRecognised: true });
-      expect(describeLacks(name, recognised)?.message).toMatch(/takes it for ours.*\nIf it wraps ours/);
+      expect(describeLacks(protocol, cluster, recognised)?.message).toMatch(/takes it for ours.*\nIf it wraps ours/);
     }
     const assumed = findRequirements({ protocol: { ...protocol, init: () => ({ mine: true }) } }, cluster);
     expect(assumed.isAssumed).toBe(true);
-    expect(describeLacks(name, assumed)?.message).toMatch(/has no hostRequirements.*\nIf it wraps ours/);
-    expect(describeLacks(`my-${name}`, assumed)).toBeNull();
+    expect(describeLacks(protocol, cluster, assumed)?.message).toMatch(/has no hostRequirements.*\nIf it wraps ours/);
+    expect(describeLacks({ ...protocol, name: `my-${name}` }, cluster, assumed)).toBeNull();
   },
 );
 

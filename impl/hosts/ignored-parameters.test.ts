@@ -1,0 +1,89 @@
+import { describe, expect, test } from "vitest";
+import { registry } from "../../model/catalogue/registry.ts";
+import type { Model } from "../../spec/model.ts";
+import { raftProductionModel } from "../algorithms/raft-production/model.ts";
+import { createMemoryCluster } from "./memory/index.ts";
+import { createElector } from "./portable/index.ts";
+import { createRunner } from "./runner/index.ts";
+import { NamedCluster } from "./test/named-cluster.ts";
+
+type Host = (algorithm: Model, parameters: unknown, onWarning: (warning: Error) => void) => unknown;
+
+const hosts: Readonly<Record<string, Host>> = {
+  createMemoryCluster: (algorithm, parameters, onWarning) =>
+    createMemoryCluster({ algorithm, parameters, size: 3, onWarning }),
+  createElector: (algorithm, parameters, onWarning) =>
+    createElector({ ...new NamedCluster().describe("3"), processes: [1, 2, 3], algorithm, parameters, onWarning }),
+  createRunner: ({ protocol }, parameters, onWarning) =>
+    createRunner({
+      protocol,
+      cluster: { self: 3, processes: [1, 2, 3], parameters: parameters as never },
+      send() {},
+      storage: { load: () => null, save() {} },
+      onWarning,
+    }).stop(),
+};
+
+async function listWarnings(host: string, algorithm: string, parameters: unknown): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  await hosts[host]!(registry[algorithm]!.model, parameters, ({ message }) => warnings.push(message));
+  return warnings;
+}
+
+describe.for(Object.keys(hosts))("%s", (host) => {
+  test.for([
+    ["omni-paxos", { priority: { 7: 5 } }, 'parameters.priority names "7", which is no process\nGive one of [1,2,3].'],
+    ["omni-paxos", { priority: new Map([[1, 5]]) }, "parameters.priority is a Map or a Set, which omni-paxos does not"],
+    ["raft-production", { priority: new Map([[1, 5]]) }, "parameters.priority is a Map or a Set"],
+    ["omni-paxos", new Map([["priority", { 1: 5 }]]), "parameters is a Map or a Set"],
+    ["zookeeper", { log: { 1: 5 } }, "parameters.log has 5 for process 1, from which zookeeper gets no acceptedEpoch"],
+    ["raft", { log: { 1: { term: 1 } } }, 'parameters.log has {"term":1} for process 1, from which raft gets no index'],
+  ] as const)("warns once of what %s would ignore, case %#", async ([algorithm, parameters, mistake]) => {
+    expect(await listWarnings(host, algorithm, parameters)).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
+  });
+
+  test("does not warn of right values", async () => {
+    expect(await listWarnings(host, "zookeeper", { log: { 1: { epoch: 1, counter: 2 } } })).toEqual([]);
+  });
+});
+
+test("A cluster in memory has no names, and says so", async () => {
+  const warnings = await listWarnings("createMemoryCluster", "omni-paxos", { priority: { "web-0": 5 } });
+  expect(warnings).toEqual([expect.stringContaining('parameters.priority names "web-0", which is no process')]);
+});
+
+test("The types of a cluster in memory allow some of the parameters, but no wrong one", () => {
+  const options = { algorithm: raftProductionModel, size: 3 };
+  const cluster = createMemoryCluster({ ...options, parameters: { priority: { 2: 1 } } });
+  cluster.advance(20);
+  expect(cluster.leaders.map(({ id }) => id)).toEqual([2]);
+  // @ts-expect-error: there is no such parameter
+  expect(() => createMemoryCluster({ ...options, parameters: { priorty: {} } })).toThrow("priorty");
+});
+
+test.for([
+  [{ parameters: { priority: new Map([["web-2", 5]]) } }, "parameters.priority is a Map"],
+  [{ algorithm: registry["zookeeper"]!.model, parameters: { log: { "web-2": 5 } } }, "has 5 for process web-2,"],
+] as const)("An elector with names warns once, and shows the names: case %#", async ([options, mistake]) => {
+  const cluster = new NamedCluster();
+  await cluster.start("web-0", options);
+  expect(cluster.warnings.map(({ message }) => message)).toEqual([expect.stringContaining(mistake)]);
+});
+
+test("A misspelt parameter gets its error, and no advice on the names in it", async () => {
+  const cluster = new NamedCluster();
+  await expect(cluster.start("web-0", { parameters: { priorty: { "web-1": 1 } } })).rejects.toThrow(
+    "no option priorty",
+  );
+  expect(cluster.warnings).toEqual([]);
+});
+
+test.for(["createElector", "createMemoryCluster"])("%s names the switch that causes a lack", async (host) => {
+  const remedies = async (algorithm: string, parameters: unknown): Promise<readonly unknown[]> =>
+    (await listWarnings(host, algorithm, parameters)).map((warning) => warning.split("\n")[1]);
+  expect(await remedies("token-ring", { generations: true })).toEqual([
+    "For failover, put skip: true into parameters.",
+  ]);
+  expect(await remedies("token-ring", {})).toEqual([expect.stringMatching(/skip: true.*generations: true/)]);
+  expect(await remedies("synod", {})).toEqual(["Use Raft if you need that."]);
+});
