@@ -51,6 +51,10 @@ export function raftProductionModelWith(options: Partial<ProductionParameters>):
  * requests of the options that are on. If none of them is on, any log may grow by an entry from
  * before the first election. Terms grow without limit: set the bound `term`, or explore relative
  * epochs.
+ *
+ * This model has `transfer` off, and the default algorithm of `createElector` has it on. Give a host
+ * `parameters: { transfer: true }` with this model. Otherwise a leader does not hand over at
+ * `close()`, and ignores a request to transfer the lead.
  */
 export const raftProductionModel: Model<RaftProduction> = raftProductionModelWith({
   ...hostParameters,

@@ -85,7 +85,7 @@ async function writeCopy(algorithm: string, path: string, { terminal }: Context)
   // The example needs neither the algorithms nor a parser.
   const { registry } = await import("../../catalogue/registry.ts");
   const { copyAlgorithm } = await import("../copy/copy.ts");
-  const { listCheckOptions } = await import("../copy/first-check.ts");
+  const { listCheckOptions, listRunAdvice } = await import("../copy/first-check.ts");
   if (!Object.hasOwn(registry, algorithm)) {
     const remedy = insteadOf(algorithm, Object.keys(registry), "built-in algorithms");
     throw new InputError(
@@ -111,6 +111,7 @@ async function writeCopy(algorithm: string, path: string, { terminal }: Context)
       `  npx interregnum check ${question}`,
       `  npx interregnum matrix ${question}`,
       "",
+      ...listRunAdvice(algorithm),
       ...(missing.length === 0 ? [] : [`For types in your editor, or to import the file, install ${listed(missing)}.`]),
       `For changes to try, see ${locatePage(`invariants/${algorithm}.md`, terminal.directory)}`,
     ].join("\n"),

@@ -47,9 +47,12 @@ test("A copy keeps the comments, has only public imports, and is loaded as an ES
 });
 
 describe("Outside the checkout", { tags: ["long"] }, () => {
-  test("every copy compiles under strict, and has nothing unused", () => {
-    const copies = Object.fromEntries(algorithms.map((name) => [`${name}.ts`, copyAlgorithm(name, "mine")]));
-    const { stdout, status } = compile({ ...copies, "module.mts": copyAlgorithm("raft", "mine") });
+  test("every copy compiles under strict as .ts and as .mts, and has nothing unused", { tags: "gate" }, () => {
+    const copies = algorithms.flatMap((name) => {
+      const text = copyAlgorithm(name, "mine");
+      return [`${name}.ts`, `${name}.mts`].map((file) => [file, text]);
+    });
+    const { stdout, status } = compile(Object.fromEntries(copies));
     expect([stdout, status]).toEqual(["", 0]);
   });
 

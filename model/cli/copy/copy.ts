@@ -28,7 +28,7 @@ export function copyAlgorithm(algorithm: string, name: string): string {
   const names = chooseNames(gathered, protocol.file);
 
   function writeDeclaration(declaration: Declaration): string {
-    const code = rename(declaration, gathered, names);
+    const code = markTypeParameters(rename(declaration, gathered, names));
     return `${declaration.lead}${declaration === protocol ? "export " : ""}${code}`;
   }
 
@@ -81,6 +81,11 @@ function rename({ file, code, references }: Declaration, { resolve }: Gathered, 
     if (chosen === name) return text;
     return text.slice(0, start) + (isShorthand ? `${name}: ${chosen}` : chosen) + text.slice(start + name.length);
   }, code);
+}
+
+/** In an `.mts` file, `<T>(value: T) => …` needs a comma after `T`. Our formatter removes that comma from a `.ts` file. */
+function markTypeParameters(code: string): string {
+  return code.replaceAll(/(?<=[\s(])<((?:const )?\w+)>(?=\()/g, "<$1,>");
 }
 
 function writeImports(imports: readonly Import[]): string {

@@ -1,4 +1,4 @@
-/** The options with which a user should check a copy. */
+/** The options with which a user should check and run a copy. */
 import { registry } from "../../catalogue/registry.ts";
 
 /** The default bounds of these algorithms have room for only one election. */
@@ -7,8 +7,10 @@ const boundsForFailover: Readonly<Record<string, Readonly<Record<string, number>
   "raft-production": { term: 2 },
 };
 
-/** The options that are on by default when a reducer runs, and off in its model. */
-const runsWith: Readonly<Record<string, readonly string[]>> = { "raft-production": ["transfer=true"] };
+/** Switches that are off in a model, and on in the default algorithm of `createElector`. */
+const runsWith: Readonly<Record<string, { readonly name: string; readonly gives: string }>> = {
+  "raft-production": { name: "transfer", gives: "hand over at close() or on request" },
+};
 
 /** A copy of these gets its verdicts for all terms. */
 const needsNoBounds: readonly string[] = ["raft"];
@@ -17,8 +19,20 @@ const needsNoBounds: readonly string[] = ["raft"];
 export function listCheckOptions(algorithm: string): readonly string[] {
   const usual = needsNoBounds.includes(algorithm) ? {} : registry[algorithm]!.bounds;
   const bounds = { ...usual, ...boundsForFailover[algorithm] };
+  const needed = runsWith[algorithm];
   return [
-    ...(runsWith[algorithm] ?? []).flatMap((setting) => ["--set", setting]),
+    ...(needed === undefined ? [] : ["--set", `${needed.name}=true`]),
     ...Object.entries(bounds).flatMap(([name, most]) => ["--bound", `${name}=${most}`]),
+  ];
+}
+
+/** The lines that say which parameters make a copy do what the default algorithm does. */
+export function listRunAdvice(algorithm: string): readonly string[] {
+  const needed = runsWith[algorithm];
+  if (needed === undefined) return [];
+  return [
+    `To run it in place of the default algorithm, give createElector parameters: { ${needed.name}: true }.`,
+    `Otherwise a leader does not ${needed.gives}.`,
+    "",
   ];
 }

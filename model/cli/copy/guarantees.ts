@@ -2,10 +2,15 @@
 import { listWithTraits } from "../../../impl/algorithms/requirements.ts";
 import type { HostRequirements } from "../../../spec/host-requirements.ts";
 import { registry } from "../../catalogue/registry.ts";
+import { type Node, parseFile } from "../../output/pages/syntax.ts";
 import { parseModule, readOwnFile } from "./source-module.ts";
 
 /** The call that defines a built-in protocol, up to its last line. */
 const definition = /= defineAlgorithm<\w+>\(\{\n[\s\S]*?^\}\);$/m;
+
+const notFilledComment = `  // As in the original, these switches are off if the given parameters leave them out. They keep their defaults if
+  // the parameters have one that you have added to \`defaults\`. Remove this field to always use the defaults.
+`;
 
 /**
  * Gives a protocol another name, since logs, files and hosts know our algorithms by name, and writes out its
@@ -19,6 +24,7 @@ export function detachProtocol(text: string, algorithm: string, name: string): s
       .replace(/^ {2}hostRequirements: requirements\.(\w+),\n/m, (_, exported: string) =>
         isPart ? "" : writeRequirements(algorithm, exported),
       )
+      .replace(/^(?= {2}notFilled: )/m, notFilledComment)
       .replace(/(?<=^ {2}name: )".*"/m, () => JSON.stringify(name));
   });
 }
@@ -33,16 +39,29 @@ function writeRequirements(algorithm: string, exported: string): string {
   const like = isSpecial ? `like: "${algorithm}", ` : "";
   const file = "impl/algorithms/requirements.ts";
   const { code } = parseModule(file, readOwnFile(file)).declarations.find(({ name }) => name === exported)!;
-  // Only a function declaration reads the parameters. The constants share their lists, so these are written out.
-  const field = code.startsWith("function")
-    ? code.replace(/^function .*/, "hostRequirements({ parameters }) {").replace(`of: "${algorithm}", `, like)
-    : `hostRequirements: () => ({ ${like}${writeLists(algorithm)} })`;
+  const { parameters, body } = readFunction(file, code);
+  // A function without parameters has one result. Its body may share lists with others, so the result is written out.
+  const field =
+    parameters.length === 0
+      ? `hostRequirements: () => ({ ${like}${writeLists(algorithm)} })`
+      : `hostRequirements(${parameters.join(", ")}) ${body.replaceAll(`of: "${algorithm}", `, like)}`;
   const lines = [
     "// Hosts keep these needs, and the checker does not read them. Add one if your change relies on time or on order.",
     ...(isSpecial ? [`// With \`like\`, hosts also follow their special rules for ${algorithm}.`] : []),
     ...`${field},`.split("\n"),
   ];
   return lines.map((line) => `  ${line}\n`).join("");
+}
+
+/** The text of a declared function. Its parameters lose their types: the copy does not import these, and needs none. */
+function readFunction(file: string, code: string): { readonly parameters: readonly string[]; readonly body: string } {
+  const [declaration] = parseFile(file, code)!.program.body as readonly Node[];
+  const { params, body } = declaration!.declarations?.[0]?.init ?? declaration!;
+  const parameters = params!.map(
+    ({ name, start, end, typeAnnotation }) => name ?? code.slice(start, typeAnnotation?.start ?? end),
+  );
+  const { start, end } = body as Node;
+  return { parameters, body: code.slice(start, end) };
 }
 
 function writeLists(algorithm: string): string {

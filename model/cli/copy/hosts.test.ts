@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { epochAt } from "../../../impl/hosts/first-epoch.ts";
 import { createMemoryCluster } from "../../../impl/hosts/memory/index.ts";
+import { standard } from "../../../impl/hosts/portable/standard.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { registry } from "../../catalogue/registry.ts";
@@ -49,13 +50,13 @@ function copy(algorithm: string, ...edits: readonly Edit[]): Promise<Model> {
 
 /** Parameters to try beside none at all: some of them, and a misspelt one. */
 const someParameters: Readonly<Record<string, readonly object[]>> = {
-  raft: [{}, { logs: {} }],
+  raft: [{}, { logs: {} }, { log: { "web-2": 5 } }],
   "raft-production": [{ leaderLease: true }, { learners: ["web-1"], transfer: true }, { lease: true }],
   "raft-log": [{ emptyEntry: true }],
-  paxos: [{ backOff: true }],
+  paxos: [{ backOff: true }, {}],
   synod: [{ backOff: true }],
   "omni-paxos": [{}],
-  zookeeper: [{}],
+  zookeeper: [{}, { log: { "web-2": 5 } }, { log: { 1: 5 } }],
   "record-lease": [{ disconnects: true }],
   "token-ring": [{ skip: true }],
   "chang-roberts": [{ announce: true }],
@@ -87,6 +88,32 @@ for (const [name, { model: original, isMessage }] of Object.entries(registry)) {
     }
   });
 }
+
+test.for(Object.keys(registry))(
+  "An unchanged copy of %s starts as the original does",
+  { tags: ["long", "gate"] },
+  async (name) => {
+    const start = (algorithm: Model): Promise<readonly string[]> =>
+      record(algorithm, async (story) => {
+        const { protocol } = algorithm;
+        for (const processes of [[1, 2, 3], names]) {
+          const cluster = { self: processes[0], processes, parameters: null };
+          const { needs, lacks } = protocol.hostRequirements!(cluster as never);
+          story.note("requirements", { needs, lacks });
+        }
+        const cluster = createMemoryCluster({ algorithm, size: 3, ...story.listen("cluster") });
+        cluster.advance(10);
+        story.note(
+          "leaders",
+          cluster.leaders.map(({ id }) => id),
+        );
+        const electors = new Electors(story, { algorithm });
+        await electors.start("web-0");
+        await electors.close("web-0");
+      });
+    expect(await start(await copy(name))).toEqual(await start(registry[name]!.model));
+  },
+);
 
 /** Starts three processes, lets them run, and closes them. */
 function run(algorithm: Model, options: object = {}): Promise<readonly string[]> {
@@ -179,6 +206,99 @@ describe("A changed copy", { tags: "long" }, () => {
       [/^ {2}durable: .*/gm, `  durable: () => (${JSON.stringify(value)}),`],
     );
     expect(protocol.init({ self: 1, processes: [1, 2], parameters: null }, value)).toEqual({ durable: value });
+  });
+});
+
+describe("A copy with an added parameter", { tags: "long" }, () => {
+  const adds: Edit = [/^const (tokenRingDefaults|usualParameters): .* = \{/gm, "$& patience: 2,"];
+
+  test("elects if it gets only that parameter", { tags: "gate" }, async () => {
+    const lines = await run(await copy("token-ring", adds), { parameters: { patience: 3 } });
+    expect([listEpochs(lines).length, listComplaints(lines)]).toEqual([1, []]);
+  });
+
+  test("keeps the switches on with that parameter, and off in a call that the original takes", async () => {
+    const { protocol } = await copy("paxos", adds);
+    expect(protocol.completeParameters!({ patience: 3 })).toMatchObject({ backOff: true, patience: 3 });
+    expect(protocol.completeParameters!({})).toMatchObject({ backOff: false, patience: 2 });
+  });
+});
+
+test("A copy of raft-production hands over with the parameters that its reader is told", { tags: "long" }, async () => {
+  const { out } = await recorded(["new", "handover.mts", "--from", "raft-production"], { directory });
+  const text = readFileSync(join(directory, "handover.mts"), "utf8");
+  const page = readFileSync(join(packageRoot(), "docs/reference/checker/protocols.md"), "utf8");
+  const places = [out, text, page.slice(page.indexOf("### Run a copy"))];
+  const switches = places.map((place) => /parameters: \{ (\w+): true \}/.exec(place)?.[1]);
+  expect(switches).toEqual(places.map(() => switches[0]));
+  const algorithm = await load(text);
+  const parameters = { [switches[0]!]: true };
+  expect({ ...Object(algorithm.parameters), ...parameters }).toEqual(standard.parameters);
+
+  /** Whether another process leads one tick after a request, and one tick after `close()`. */
+  async function tryHandovers(options: object): Promise<readonly boolean[]> {
+    const results: boolean[] = [];
+    await record(algorithm, async (story) => {
+      const electors = new Electors(story, options);
+      await electors.startAll();
+      const [, first] = electors.leader!;
+      const heir = [...electors.running.values()].find((other) => other !== first)!;
+      first.ask({ type: "transfer", to: heir.id });
+      await passTicks(1);
+      results.push(heir.reign !== null);
+      await passTicks(8);
+      const [, last] = electors.leader!;
+      void last.close();
+      await passTicks(1);
+      results.push(electors.leader !== undefined && electors.leader[1] !== last);
+      await electors.close(...names);
+    });
+    return results;
+  }
+  expect(await tryHandovers({})).toEqual([true, true]);
+  expect(await tryHandovers({ algorithm, parameters })).toEqual([true, true]);
+  expect(await tryHandovers({ algorithm })).toEqual([false, false]);
+});
+
+describe("A copy with another durable state, on the disks of its earlier version", { tags: "long" }, () => {
+  const storesObject: Edit[] = [
+    ["durable: ({ generation }) => generation,", "durable: ({ generation }) => ({ generation }),"],
+    ["(generation, shift) => shift(generation)", "({ generation }, shift) => ({ generation: shift(generation) })"],
+  ];
+  const init = /^ {2}init: .*/gm;
+
+  /** What happens before and after the upgrade. */
+  async function upgrade(newInit: string): Promise<readonly (readonly string[])[]> {
+    const before = await copy("token-ring");
+    const after = await copy("token-ring", ...storesObject, [init, newInit]);
+    let count = 0;
+    const lines = await record(before, async (story) => {
+      const electors = new Electors(story, {});
+      // These epochs are above the clock, so later ones can only come from the disks.
+      await electors.startAll({ algorithm: before, firstEpoch: 2e9 });
+      await electors.close(...names);
+      count = story.lines.length;
+      await electors.startAll({ algorithm: after });
+      await electors.close(...names);
+    });
+    return [lines.slice(0, count), lines.slice(count)];
+  }
+
+  test("stops with a code and the remedy if init does not read the old form", async () => {
+    const [, after] = await upgrade(
+      'init: (_ring, stored) => ({ role: "waiting", generation: stored?.generation ?? 0 }),',
+    );
+    const error = expect.stringMatching(
+      /RangeError stored-state .*\nIf you have changed durable\(\), let init also read/,
+    );
+    expect([listEpochs(after!), listComplaints(after!)]).toEqual([[], names.map(() => error)]);
+  });
+
+  test("continues its epochs with the init of the manual", async () => {
+    const page = readFileSync(join(packageRoot(), "docs/reference/checker/protocols.md"), "utf8");
+    const [before, after] = await upgrade(/^init\(_ring, stored[\s\S]*?^\},$/m.exec(page)![0]);
+    expect(listComplaints(after!)).toEqual([]);
+    expect(listEpochs(after!)[0]).toBeGreaterThan(Math.max(2e9, ...listEpochs(before!)));
   });
 });
 

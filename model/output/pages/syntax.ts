@@ -18,6 +18,7 @@ export interface Node {
   readonly property?: Node;
   readonly key?: Node;
   readonly id?: Node | null;
+  readonly typeAnnotation?: Node | null;
   readonly local?: Node;
   readonly imported?: Node;
   readonly exported?: Node;
