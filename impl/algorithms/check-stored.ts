@@ -24,9 +24,13 @@ export function checkStored<V extends Vocabulary>(
   const restart: Restart = (stored) => protocol.durable(protocol.init(cluster, stored));
   let detail = "";
   try {
-    const keys = Object.keys(Object(restart(given)));
+    const result = Object(restart(given));
+    const keys = Object.keys(result);
     const isSameForm = isSameType && (keys.length === 0 || keys.some((key) => key in Object(given)));
-    if (isSameForm || isConverted(restart, first, given)) return;
+    const isRead = isSameForm || isConverted(restart, first, given);
+    const lost = keys.find((key) => isLost(Object(first)[key], result[key]));
+    if (isRead && lost === undefined) return;
+    if (isRead) detail = ` From this value, init gets no ${lost}.`;
   } catch (error) {
     // If a changed copy cannot restart at all, this throws its own error.
     protocol.init(cluster, first);
@@ -34,6 +38,14 @@ export function checkStored<V extends Vocabulary>(
   }
   const message = `${protocol.name}: the stored state is not what durable() has returned\n${findRemedy(given)}${detail}`;
   throw Object.assign(new RangeError(message), { code: "stored-state" });
+}
+
+/**
+ * Whether a field has lost its number, such as a term. The next write would replace the stored one for good. A field that
+ * is left out is not lost: a process of Paxos stores other fields once it has learned the decision.
+ */
+function isLost(atFirstStart: unknown, now: unknown): boolean {
+  return typeof atFirstStart === "number" && (now === undefined || Number.isNaN(now));
 }
 
 /**

@@ -79,7 +79,7 @@ function createFilling<V extends Vocabulary>(definition: Defaulted<V>): Filling 
       if (given === undefined || given === null) return defaults;
       if (filled.every((key) => given[key] !== undefined)) return given;
       if (findUnknown(given) !== undefined) return null;
-      const hasAdded = added.some((key) => given[key] !== undefined);
+      const hasAdded = added.some((key) => key in given);
       const missing = hasAdded ? defaults : { ...defaults, ...off };
       const values = filled.map((key) => [key, given[key] ?? missing[key]]);
       return { ...given, ...Object.fromEntries(values) };

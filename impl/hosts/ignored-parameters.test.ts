@@ -34,16 +34,24 @@ describe.for(Object.keys(hosts))("%s", (host) => {
   test.for([
     ["omni-paxos", { priority: { 7: 5 } }, 'parameters.priority names "7", which is no process\nGive one of [1,2,3].'],
     ["omni-paxos", { priority: new Map([[1, 5]]) }, "parameters.priority is a Map or a Set, which omni-paxos does not"],
-    ["raft-production", { priority: new Map([[1, 5]]) }, "parameters.priority is a Map or a Set"],
+    ["raft-production", { priority: new Map([[1, 5]]), transfer: true }, "parameters.priority is a Map or a Set"],
     ["omni-paxos", new Map([["priority", { 1: 5 }]]), "parameters is a Map or a Set"],
+    [
+      "itai-rodeh",
+      { identities: 3 },
+      "itai-rodeh runs without rounds, since parameters leaves that out\nAdd rounds: true",
+    ],
     ["zookeeper", { log: { 1: 5 } }, "parameters.log has 5 for process 1, from which zookeeper gets no acceptedEpoch"],
     ["raft", { log: { 1: { term: 1 } } }, 'parameters.log has {"term":1} for process 1, from which raft gets no index'],
   ] as const)("warns once of what %s would ignore, case %#", async ([algorithm, parameters, mistake]) => {
-    expect(await listWarnings(host, algorithm, parameters)).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
+    // Itai and Rodeh also get the warning that they have no failover.
+    const warnings = (await listWarnings(host, algorithm, parameters)).filter((text) => text.startsWith(host));
+    expect(warnings).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
   });
 
   test("does not warn of right values", async () => {
     expect(await listWarnings(host, "zookeeper", { log: { 1: { epoch: 1, counter: 2 } } })).toEqual([]);
+    expect(await listWarnings(host, "paxos", { backOff: false })).toEqual([]);
   });
 });
 
@@ -81,7 +89,7 @@ test("A misspelt parameter gets its error, and no advice on the names in it", as
 test.for(["createElector", "createMemoryCluster"])("%s names the switch that causes a lack", async (host) => {
   const remedies = async (algorithm: string, parameters: unknown): Promise<readonly unknown[]> =>
     (await listWarnings(host, algorithm, parameters)).map((warning) => warning.split("\n")[1]);
-  expect(await remedies("token-ring", { generations: true })).toEqual([
+  expect(await remedies("token-ring", { generations: true, skip: false, regenerate: false })).toEqual([
     "For failover, put skip: true into parameters.",
   ]);
   expect(await remedies("token-ring", {})).toEqual([expect.stringMatching(/skip: true.*generations: true/)]);

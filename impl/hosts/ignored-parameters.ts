@@ -22,6 +22,7 @@ export function listParameterWarnings(
 ): readonly HostError[] {
   const mistakes = [
     ...listCollections(protocol, given),
+    ...listSwitchedOff(protocol, cluster, given),
     ...listStrangers(protocol, cluster),
     ...listMisread(protocol, cluster),
   ];
@@ -39,6 +40,21 @@ function listCollections({ name, namesInParameters }: Protocol, given: unknown):
   return parts
     .filter(([, value]) => isCollection(value))
     .map(([path]) => `${path} is a Map or a Set, which ${name} does not read\n${remedy}`);
+}
+
+/**
+ * Some switches are off if the parameters leave them out, although their default is on. `check --set` keeps such a switch
+ * on, so the host would run a configuration that the user has not checked.
+ */
+function listSwitchedOff(protocol: Protocol, cluster: Cluster, given: unknown): readonly string[] {
+  if (given === undefined || given === null || isCollection(given)) return [];
+  const running = Object(fillParameters(protocol, cluster.parameters));
+  const off = Object.entries(Object(fillParameters(protocol, null)))
+    .filter(([key, usual]) => usual === true && Object(given)[key] === undefined && running[key] !== true)
+    .map(([key]) => key);
+  if (off.length === 0) return [];
+  const remedy = `Add ${off.map((key) => `${key}: true`).join(", ")}, or write false if you mean that.`;
+  return [`${protocol.name} runs without ${off.join(", ")}, since parameters leaves that out\n${remedy}`];
 }
 
 function listStrangers(protocol: Protocol, cluster: Cluster): readonly string[] {

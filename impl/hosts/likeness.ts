@@ -25,9 +25,15 @@ import { type Rehearsed, rehearse } from "./rehearsal.ts";
 /** A model from `hostAlgorithm`. */
 type Hosted = Rehearsed & Pick<Model, "epochs" | "hostEpochs">;
 
-/** @throws HostError `option` if `like` or `hostEpochs` does not fit the reducer */
+/** @throws HostError `option` if `like` or `hostEpochs` does not fit the reducer, or if a timer has no duration */
 export function checkCopy(model: Hosted, cluster: Cluster): void {
   const { name } = model.protocol;
+  for (const [timer, ticks] of Object.entries(model.protocol.timers(cluster))) {
+    if (typeof ticks !== "string") continue;
+    refuse(
+      `the timer ${timer} of ${name} lasts ${show(ticks)} ticks\nGive a number, also in the parameter that sets it.`,
+    );
+  }
   const requirements = findRequirements(model, cluster);
   const { like } = requirements;
   const { reads = {}, cannotSkip = false } = findTraits(requirements);
@@ -54,9 +60,17 @@ export function checkCopy(model: Hosted, cluster: Cluster): void {
   refuse(`the epochs of ${name} cannot begin with the clock: ${mistake} ${otherwise}`);
 }
 
-/** @throws HostError `option` if the test refuses a message that the reducer sends */
-export function checkMessageTest(model: Rehearsed, isMessage: (cluster: Cluster, value: unknown) => boolean): void {
-  const refused = rehearse(model)?.find(({ cluster, message }) => !isMessage(cluster, message));
+/**
+ * @param parameters - those of the host. If they do not fit the three processes of a rehearsal, it takes the model's
+ * @throws HostError `option` if the test refuses a message that the reducer sends
+ */
+export function checkMessageTest(
+  model: Rehearsed,
+  isMessage: (cluster: Cluster, value: unknown) => boolean,
+  parameters: unknown,
+): void {
+  const deliveries = rehearse(model, parameters) ?? rehearse(model);
+  const refused = deliveries?.find(({ cluster, message }) => !isMessage(cluster, message));
   if (refused === undefined) return;
   const remedy = "Add each new field and each new message to that test.";
   refuse(`${model.protocol.name} sends ${show(refused.message)}, which the isMessage of its model refuses\n${remedy}`);

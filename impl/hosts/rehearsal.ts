@@ -23,21 +23,21 @@ interface Alarm {
 }
 
 /**
- * The messages that arrive. The processes have the parameters of the model, as in `interregnum check`. A reducer that
+ * The messages that arrive. By default the processes have the parameters of the model. A reducer that
  * throws may need another cluster, so the result is then `null`.
  */
-export function rehearse(model: Rehearsed): readonly Delivery[] | null {
+export function rehearse(model: Rehearsed, parameters: unknown = model.parameters): readonly Delivery[] | null {
   try {
-    return elect(model);
+    return elect(model, parameters);
   } catch {
     return null;
   }
 }
 
 /** Messages take no time, and each timer runs for its shortest duration. */
-function elect(model: Rehearsed): readonly Delivery[] {
+function elect(model: Rehearsed, given: unknown): readonly Delivery[] {
   const { protocol } = model;
-  const parameters = fillParameters(protocol, model.parameters ?? null);
+  const parameters = fillParameters(protocol, given ?? null);
   const configuration = model.configurations?.(3, parameters)[0] ?? { processes: [1, 2, 3], parameters };
   const { processes } = configuration;
   const states = new Map(processes.map((self) => [self, protocol.init({ ...configuration, self })]));

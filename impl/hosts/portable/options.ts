@@ -185,7 +185,9 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
   for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));
   // Released wrappers of the default algorithm give no test, and do not expect further calls of their `step`.
-  if (given.isMessage === undefined && !isStandard) checkMessageTest(hosted, options.isMessage);
+  const isTried = given.isMessage === undefined && !isStandard;
+  // A malformed parameter has its warning, and is no fault of the test.
+  if (isTried) checkMessageTest(hosted, options.isMessage, ignored.length === 0 ? filled : hosted.parameters);
   const mostMs = Math.floor(
     mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
   );

@@ -12,6 +12,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
 import { packageRoot } from "../../package-root.ts";
 import { loadModel } from "../load/load.ts";
+import { parametersFrom } from "../options/parameters.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
 import { copyAlgorithm } from "./copy.ts";
 import {
@@ -84,6 +85,7 @@ for (const [name, { model: original, isMessage }] of Object.entries(registry)) {
         ).toEqual([]);
         const isRun = parameters === undefined && (isMessage !== null || script !== betweenProcesses);
         if (isRun) expect(expected.join("\n"), where).toMatch(/leads:|"leader":\d/);
+        if (script !== inRunners) expect(expected.join("\n"), where).not.toContain("stored-state");
       }
     }
   });
@@ -220,7 +222,32 @@ describe("A copy with an added parameter", { tags: "long" }, () => {
   test("keeps the switches on with that parameter, and off in a call that the original takes", async () => {
     const { protocol } = await copy("paxos", adds);
     expect(protocol.completeParameters!({ patience: 3 })).toMatchObject({ backOff: true, patience: 3 });
+    expect(protocol.completeParameters!({ patience: undefined })).toMatchObject({ backOff: true, patience: 2 });
     expect(protocol.completeParameters!({})).toMatchObject({ backOff: false, patience: 2 });
+  });
+
+  const addsToRaft: Edit = [/^const raftDefaults: .* = \{/gm, "$& beat: 1, load: null,"];
+
+  test("is refused if that parameter makes it send what its test refuses", async () => {
+    const field = "...(cluster.parameters.load && { load: cluster.parameters.load })";
+    const sends: Edit = ['{ type: "AppendEntries", term }', `{ type: "AppendEntries", term, ${field} }`];
+    const algorithm = await copy("raft", addsToRaft, sends);
+    expect(listComplaints(await run(algorithm))).toEqual([]);
+    expect((await run(algorithm, { parameters: { load: 7 } }))[0]).toContain('"load":7}, which the isMessage');
+  });
+
+  test("is refused if a text sets a timer", async () => {
+    const timers: Edit = [
+      /timers: \(\) =>(.*)heartbeat: 1/g,
+      "timers: ({ parameters }) =>$1heartbeat: parameters.beat",
+    ];
+    const options = { algorithm: await copy("raft", addsToRaft, timers), size: 3, parameters: { beat: "2" } };
+    expect(() => createMemoryCluster(options)).toThrow('the timer heartbeat of my-raft lasts "2" ticks');
+  });
+
+  test("takes it from --set, although its model has no parameters", async () => {
+    const model = await copy("bully", [/^ {2}usesList: /gm, "  defaults: { patience: 1 },\n$&"]);
+    expect(parametersFrom({ patience: "2" }, model)).toEqual({ patience: 2 });
   });
 });
 
@@ -292,6 +319,18 @@ describe("A copy with another durable state, on the disks of its earlier version
       /RangeError stored-state .*\nIf you have changed durable\(\), let init also read/,
     );
     expect([listEpochs(after!), listComplaints(after!)]).toEqual([[], names.map(() => error)]);
+  });
+
+  test("does not overwrite a stored number that has another name now", async () => {
+    const { protocol } = await copy(
+      "raft",
+      ["=> ({ term, votedFor, log }),", "=> ({ currentTerm: term, votedFor, log }),"],
+      ["leader: null, ...durable }", "leader: null, ...durable, term: durable.currentTerm }"],
+    );
+    const stored = { term: 7, votedFor: 2, log: { term: 0, index: 0 } };
+    expect(() => protocol.init({ self: 1, processes: [1, 2], parameters: null }, stored)).toThrow(
+      "gets no currentTerm",
+    );
   });
 
   test("continues its epochs with the init of the manual", async () => {

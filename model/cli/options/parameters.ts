@@ -1,6 +1,7 @@
 /** The option `--set`, which changes the parameters of a model. */
 
 import type { Model } from "../../../spec/model.ts";
+import { fillParameters } from "../../../spec/parameters.ts";
 import { rows } from "../../catalogue/rows.ts";
 import { InputError } from "../../checker/index.ts";
 import { insteadOf } from "../../output/text/words.ts";
@@ -24,7 +25,9 @@ export function parametersFrom(
 ): unknown {
   const changes = Object.entries(given);
   if (changes.length === 0) return parameters ?? null;
-  const known = typeof parameters === "object" && parameters !== null && !Array.isArray(parameters) ? parameters : {};
+  // The model of a copy may lack parameters that were added to its protocol.
+  const usual = fillParameters(protocol, parameters ?? null);
+  const known = typeof usual === "object" && usual !== null && !Array.isArray(usual) ? usual : {};
   const changed: Record<string, unknown> = { ...known };
   // A variant in the matrix may set a parameter that is absent by default.
   const variants = rows.flatMap((row) => (row.model.protocol === protocol ? [row.parameters] : []));
