@@ -92,6 +92,9 @@ test.for(["createElector", "createMemoryCluster"])("%s names the switch that cau
   expect(await remedies("token-ring", { generations: true, skip: false, regenerate: false })).toEqual([
     "For failover, put skip: true into parameters.",
   ]);
-  expect(await remedies("token-ring", {})).toEqual([expect.stringMatching(/skip: true.*generations: true/)]);
-  expect(await remedies("synod", {})).toEqual(["Use Raft if you need that."]);
+  expect(await remedies("token-ring", {})).toEqual([
+    expect.stringMatching(/^Add generations: true, skip: true, regenerate: true/),
+    expect.stringMatching(/skip: true.*generations: true/),
+  ]);
+  expect(await remedies("synod", { backOff: false })).toEqual(["Use Raft if you need that."]);
 });
