@@ -92,7 +92,9 @@ export function* decideWithCell(
   const { cell, claims, isRecovery } = question;
   const { scenario } = isRecovery ? lookedAtForRecovery(cell) : cell;
   const search = isRecovery ? searchRecovery : searchCell;
-  const early = isOwnScenario(scenario, question.scenario) ? yield* search(question) : undefined;
+  // For Paxos in a partition, the cell has a declaration of epochs that the planner lacks.
+  const hasOwnModel = isRecovery && cell.lookForRecovery?.model !== undefined;
+  const early = hasOwnModel || isOwnScenario(scenario, question.scenario) ? yield* search(question) : undefined;
   const known = early?.search.verdicts.filter(({ claim }) => claims.includes(claim)) ?? [];
   const maxStates = usualStatesOfACell;
   const effort = early === undefined ? {} : { maxStates, choice: chooseEffort({ maxStates }) };
