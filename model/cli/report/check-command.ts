@@ -1,6 +1,6 @@
 import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
-import { mustReturn } from "../../catalogue/recoveries.ts";
+import { countAssumedRestarts, mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { tickBudgets } from "../../checker/decide/index.ts";
 import { calmScenario, canonical, type Scenario, type Verdict } from "../../checker/index.ts";
@@ -36,7 +36,9 @@ export function recoveryCommand(entry: Entry): string {
 
 /** The options that ask whether an entry recovers, with what the matrix assumes there. */
 export function writeRecoveryOptions(entry: Entry): string {
-  return `--recovers${mustReturn(entry) ? restartOption : ""}`;
+  const restarts = countAssumedRestarts(entry);
+  const budget = restarts > entry.scenario.restarts ? ` --restarts ${restarts}` : "";
+  return `--recovers${mustReturn(entry) ? restartOption : ""}${budget}`;
 }
 
 const restartOption = " --fairness returns=weak";
