@@ -42,6 +42,13 @@ export function boot<V extends Vocabulary>(
   incarnation: number,
   durable?: V["Durable"],
 ): NamedTurn<V>;
+/** Takes a cluster of either kind, as a wrapper with the type `typeof boot` passes it on. */
+export function boot<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V> | NamedCluster<V>>,
+  incarnation: number,
+  durable?: V["Durable"],
+): Turn<V> & NamedTurn<V>;
 /** The first signature again: `Parameters` and `ReturnType` read the last one. */
 export function boot<V extends Vocabulary>(
   protocol: Protocol<V>,
@@ -98,6 +105,13 @@ export function feed<V extends Vocabulary>(
   hosted: NoInfer<NamedHosted<V>>,
   input: NoInfer<NamedInput<V>>,
 ): NamedTurn<V>;
+/** Takes the values of either kind, as a wrapper with the type `typeof feed` passes them on. */
+export function feed<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V> | NamedCluster<V>>,
+  hosted: NoInfer<Hosted<V> | NamedHosted<V>>,
+  input: NoInfer<Input<V> | NamedInput<V>>,
+): Turn<V> & NamedTurn<V>;
 /** The first signature again: `Parameters` and `ReturnType` read the last one. */
 export function feed<V extends Vocabulary>(
   protocol: Protocol<V>,

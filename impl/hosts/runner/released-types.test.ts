@@ -50,6 +50,16 @@ test("A program can wrap createRunner, and derive types from the functions", asy
   expectTypeOf<ReturnType<typeof feed>>().toEqualTypeOf<Turn>();
 });
 
+test("A program can wrap boot and feed", () => {
+  const tracedBoot: typeof boot = (protocol, where, incarnation, durable) =>
+    boot(protocol, where, incarnation, durable);
+  const tracedFeed: typeof feed = (protocol, where, hosted, input) => feed(protocol, where, hosted, input);
+  const [hosted] = tracedBoot(raft, cluster, 1);
+  const turn = tracedFeed(raft, cluster, hosted, { type: "written" });
+  expectTypeOf(turn).toEqualTypeOf<Turn<Raft>>();
+  expect(turn[0].waiting).toEqual([]);
+});
+
 test("The exported types have numbers", () => {
   const whole: PartialCluster<Raft> = options.cluster;
   const [hosted] = boot<Raft>(raft, whole, 1);
