@@ -76,8 +76,8 @@ export function* decideClaims(
   const limits = limit();
   const isAccepted = entry.recorded?.hasOwnWayBack === true;
   const look = entry.recorded?.isEarlier === true ? { isSearched: false } : { isAccepted };
-  const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isAfterCell) => {
-    const keepsLimit = isAfterCell || (isTooLarge && recorded === undefined);
+  const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isEnough) => {
+    const keepsLimit = isEnough || (isTooLarge && recorded === undefined);
     const options = chooseOptions(entry, limits, { keepsLimit });
     return decideWithStore(model, entry, function* (asked, scenario) {
       const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });

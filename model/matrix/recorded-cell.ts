@@ -11,8 +11,8 @@
  * - A verdict replaces a weaker one. A cell may have more ticks of its fault, and then has all runs with fewer.
  *
  * A cell has bounds or ticks of its own where the command's scenario is too large, or its fault too short. The cell then
- * comes first, and the planner gets only the effort of a row of `matrix`. That is enough for the graph in all epochs,
- * for walks beyond the bounds and for requests. With its whole effort, it would search for minutes, and add nothing.
+ * comes first, and the planner usually gets only the effort of a row of `matrix`. That is enough for the
+ * graph in all epochs, for walks beyond the bounds and for requests. With its whole effort, it would search for minutes.
  *
  * For example, Raft with PreVote has the default bound `term=1`, within which no leader is replaced after a restart.
  * The planner raises it, and does not finish. The cell has `term=3` and `inflight=4`, and decides every claim.
@@ -97,7 +97,8 @@ export function* decideWithCell(
   const early = hasOwnModel || isOwnScenario(scenario, question.scenario) ? yield* search(question) : undefined;
   const known = early?.search.verdicts.filter(({ claim }) => claims.includes(claim)) ?? [];
   const maxStates = usualStatesOfACell;
-  const effort = early === undefined ? {} : { maxStates, choice: chooseEffort({ maxStates }) };
+  const isEnough = early !== undefined && (!isRecovery || isRecoverySettled(question, early));
+  const effort = isEnough ? { maxStates, choice: chooseEffort({ maxStates }) } : {};
   const decision = yield* plan(known, effort);
   const answers = early ?? (mayImprove(scenario, decision) ? yield* search(question) : undefined);
   return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);
@@ -107,7 +108,7 @@ export function* decideWithCell(
  * Does the same for a question of `matrix`, if the entry has a cell that covers it. A lower effort than the usual one,
  * and an expected table, keep their meaning.
  *
- * @param plan - begins the planner. If the cell has come first, no search need go beyond the limit on states
+ * @param plan - begins the planner. If the cell has done enough, no search need go beyond the limit on states
  */
 export function decideWithCellOf(
   { cell, scenario, parameters, recorded }: Entry,
@@ -132,6 +133,16 @@ function isOwnScenario(ofCell: Scenario, asked: Scenario): boolean {
   const hasOtherTicks = !hasAllRuns(ofCell, asked) || !hasAllRuns(asked, ofCell);
   const isSame = isPartOf(ofCell, asked) && isPartOf(asked, ofCell);
   return hasOtherTicks || (Object.keys(ofCell.bounds).length > 0 && !isSame);
+}
+
+/**
+ * The bounds of a cell's recovery may be too narrow for a loop that the planner finds, as with Omni-Paxos on a slow
+ * network. But a cell has a shorter fault only if no search ends with the whole one.
+ */
+function isRecoverySettled({ claims, scenario }: CellQuestion, { search }: CellAnswers): boolean {
+  const hasFailed = search.verdicts.some(({ verdict }) => verdict === "violated");
+  const isComplete = claims.every((name) => search.verdicts.some(({ claim }) => claim === name));
+  return hasFailed || isComplete || !hasAllRuns(search.scenario, scenario);
 }
 
 function mayImprove(ofCell: Scenario, decision: Decision): boolean {

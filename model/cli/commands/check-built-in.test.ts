@@ -131,3 +131,9 @@ test("A row of the matrix gets the number of leaders of the page, with its bound
   expect(out).toMatch(/^crash and return +fenced .* term ≤ 3, inflight ≤ 4$/m);
   expect(status).toBe(0);
 });
+
+test("If the page has no answer, the other searches keep their whole effort", { tags: "long" }, async () => {
+  const { status, text } = await report("omni-paxos --crisis slow-network --recovers");
+  expect(status).toBe(1);
+  expect(text).toContain("eventually one leader stays: violated");
+});
