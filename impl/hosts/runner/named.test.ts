@@ -67,11 +67,12 @@ test.for(Object.keys(registry))("%s elects with texts as ids, or says that it ne
 describe.for([[names], [["1", "2", "3"]]])("among %j", ([processes]) => {
   test.for(processes!)("the parameters can make %s the leader", async (chosen) => {
     const others = processes!.filter((process) => process !== chosen);
+    const logs = { [chosen]: [{ type: "empty", term: 1 }] } as const;
     const clusters = [
       await deploy(raftProduction, { priority: { [chosen]: 1 } }, processes),
       await deploy(raftProduction, { learners: [others[0]!], witnesses: [others[1]!] }, processes),
       await deploy(omniPaxos, { priority: { [chosen]: 1 } }, processes),
-      await deploy(raftLog, { voters: [chosen], logs: { [chosen]: [{ type: "empty", term: 1 }] } }, processes),
+      await deploy(raftLog, { voters: [chosen], logs, emptyEntry: false }, processes),
     ];
     expect(clusters.map(({ leaders }) => leaders)).toEqual(clusters.map(() => [chosen]));
     expect(clusters.flatMap(({ warnings }) => warnings)).toEqual([]);
