@@ -24,17 +24,32 @@ export const pinnedFile: string = join(packageRoot(), "model/catalogue/pinned.js
 /** The file of {@link pinnedRecoveries}. */
 export const recoveriesFile: string = join(packageRoot(), "model/catalogue/recoveries.json");
 
+/** The file of {@link heldInAllEpochs}. */
+export const allEpochsFile: string = join(packageRoot(), "model/catalogue/all-epochs.json");
+
 /** The counts and verdicts of each entry, by its id. */
 export const pinned: Readonly<Record<string, Pin>> = JSON.parse(readFileSync(pinnedFile, "utf8"));
 
 /** Whether each entry of the matrix recovers, by its id. */
 export const pinnedRecoveries: Readonly<Record<string, RecoveryPin>> = JSON.parse(readFileSync(recoveriesFile, "utf8"));
 
+/** The claims that hold in the graph for all epochs, by the id of a cell whose own search has bounds. */
+export const heldInAllEpochs: Readonly<Record<string, readonly string[]>> = JSON.parse(
+  readFileSync(allEpochsFile, "utf8"),
+);
+
+/** The verdict that a page shows for a claim. */
+export function findVerdict(id: string, claim: string): string {
+  const verdict = findBoundedVerdict(id, claim);
+  const isLifted = verdict.startsWith("holds within bounds") && heldInAllEpochs[id]?.includes(claim) === true;
+  return isLifted ? "holds" : verdict;
+}
+
 /**
  * The pinned verdict on a claim, after the trial of its cell: what holds within bounds may be refuted, unearned, or
  * confirmed without bounds.
  */
-export function findVerdict(id: string, claim: string): string {
+export function findBoundedVerdict(id: string, claim: string): string {
   const verdict = pinned[id]!.verdicts[claim]!;
   const cell = pinnedRecoveries[id];
   if (!verdict.startsWith("holds within bounds")) return verdict;
