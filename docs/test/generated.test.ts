@@ -5,11 +5,19 @@ import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { rows } from "../../model/catalogue/index.ts";
 import { findReasons } from "../../model/catalogue/reasons.ts";
+import { placeClaims } from "../../model/output/pages/page.ts";
+import { nameSecondPage } from "../../model/output/pages/second-page.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { docs, listGenerated, makePages } from "../generator/pages.ts";
 
 let made: ReturnType<typeof makePages> | undefined;
 const getPages = (): ReturnType<typeof makePages> => (made ??= makePages());
+
+/** The first and the second page of an algorithm as one text. */
+async function readBoth(algorithm: string): Promise<string> {
+  const pages = await getPages();
+  return [algorithm, nameSecondPage(algorithm)].map((name) => pages.get(`invariants/${name}.md`)!).join("\n");
+}
 
 test("The pages of invariants, bugs and commands are up to date", async () => {
   const pages = await getPages();
@@ -22,7 +30,7 @@ test("The pages of invariants, bugs and commands are up to date", async () => {
 test.each(rows)(
   "Each claim of $id has a reason and its predicate, and each name in a formula is explained",
   async (row) => {
-    const page = (await getPages()).get(`invariants/${row.algorithm}.md`)!;
+    const page = await readBoth(row.algorithm);
     const where = `spec/algorithms/${row.algorithm}/reasons.ts`;
     const sections = page.split(/^###? /m).filter((section) => section.includes("**What is checked.**"));
     expect(sections.length).toBeGreaterThanOrEqual(row.model.claims.filter(({ kind }) => kind !== "sometimes").length);
@@ -42,18 +50,20 @@ test.each(rows)(
 );
 
 test.each(rows)("The reasons of $id name only claims that exist", async ({ id, algorithm }) => {
-  const page = (await getPages()).get(`invariants/${algorithm}.md`)!;
+  const page = await readBoth(algorithm);
   const { argument, claims } = findReasons(id)!;
   const quoted = [...[...argument, ...Object.values(claims)].join(" ").matchAll(/“(.*?)”/g)].map(([, name]) => name!);
   const places = [...Object.keys(claims), ...quoted].map(plainName);
-  const headings = [...page.matchAll(/^###? (.*)$/gm)].map(([, heading]) => plainName(heading!));
+  const headings = [...page.matchAll(/^###? (.*)$/gm)].map(([, heading]) =>
+    plainName(heading!.replace(/^(?!Never).*: /, "")),
+  );
   headings.push(...[...page.matchAll(/Its name in code and in files is “(.*?)”/g)].map(([, name]) => plainName(name!)));
   expect(places.filter((place) => !headings.includes(place) && !headings.includes(`never-${place}`))).toEqual([]);
 });
 
 test("No page of invariants shows the same definitions twice, and it repeats a picture only in a fold", async () => {
   for (const { id } of rows.filter(({ id, algorithm }) => id === algorithm)) {
-    const page = (await getPages()).get(`invariants/${id}.md`)!;
+    const page = await readBoth(id);
     const definitions = [...page.matchAll(/it uses<\/summary>\n\n```ts\n(.*?)\n```/gs)].flatMap(([, code]) =>
       code!.split(/\n\n(?=\S)/),
     );
@@ -63,14 +73,15 @@ test("No page of invariants shows the same definitions twice, and it repeats a p
 });
 
 test("A run of a reducer that `check` does not know has no command", async () => {
-  const page = (await getPages()).get("invariants/synod.md")!;
+  const page = await readBoth("synod");
   expect(page).toContain("In the scenario *The synod with quorums that do not meet*");
   expect(page).not.toContain('"phase1":[[1],[2,3]]');
   expect(page).toContain("npx interregnum check synod");
 });
 
 test("No column of a table says only “not tested”, and no section promises a claim where its table has brackets", async () => {
-  for (const [file, page] of await getPages()) {
+  const pages = await getPages();
+  for (const [file, page] of pages) {
     for (const [table] of page.matchAll(/^\| fault \| \[.*?\n\n/gms)) {
       const [head, , ...lines] = table
         .trim()
@@ -81,7 +92,8 @@ test("No column of a table says only “not tested”, and no section promises a
           lines.some((cells) => cells[column] !== "not tested"),
           `${file}: ${link}`,
         ).toBe(true);
-        const promise = readPromise(page, /\(#(.*)\)$/.exec(link)![1]!);
+        const [, other, place] = /\(([\w.-]*)#(.*)\)$/.exec(link)!;
+        const promise = readPromise(other === "" ? page : pages.get(`invariants/${other}`)!, place!);
         const bracketed = lines.filter((cells) => cells[column]!.startsWith("(")).map(([fault]) => `*${fault}*`);
         expect(
           bracketed.filter((fault) => promise.includes(fault)),
@@ -92,11 +104,41 @@ test("No column of a table says only “not tested”, and no section promises a
   }
 });
 
+test.each(rows.filter(({ id, algorithm }) => id === algorithm))(
+  "The page of $id begins with a row for each promise, and its probes and scenarios are on the second page",
+  async ({ id, model }) => {
+    const page = (await getPages()).get(`invariants/${id}.md`)!;
+    const [, opening] = page.split(/^## /m);
+    expect(opening).toMatch(/^Promises\n/);
+    const promised = model.claims.filter(({ kind, under }) => kind !== "sometimes" && under.length > 0);
+    const linked = [...opening!.matchAll(/^\| \[.*?#([\w-]+)\) \|/gm)].map(([, place]) => place);
+    expect(linked).toEqual(expect.arrayContaining([...placeClaims(promised).values()]));
+    expect(opening).not.toMatch(/Violated|Not tested\./);
+    expect(page).not.toMatch(/It is never promised|^## (Variant|What was explored|Further scenarios)/m);
+  },
+);
+
+test("The opening of a page on an algorithm without epochs does not speak of them", async () => {
+  const without = rows.filter(({ id, algorithm, model }) => id === algorithm && model.epochs === undefined);
+  expect(without.map(({ id }) => id)).toContain("bully");
+  for (const { id } of without) {
+    const [, opening] = (await getPages()).get(`invariants/${id}.md`)!.split(/^## /m);
+    expect(opening, id).not.toMatch(/\b(epoch|term)s?\b/);
+  }
+});
+
+test("The opening on Raft says what holds in a partition", async () => {
+  const page = (await getPages()).get("invariants/raft.md")!;
+  expect(/^- \*\*Partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
+    `"- **Partition**: Two processes can lead at once, but in different terms, so the term works as a fencing token. Not promised, and can fail: [at most one leads](#at-most-one-leads). Every other promise applies. Afterwards, one process leads permanently."`,
+  );
+});
+
 /** The first sentence on the premises in the section at a place, without its exceptions. */
 function readPromise(page: string, place: string): string {
   const lines = page.split("\n");
   const isHeading = (line: string): boolean => line.startsWith("## ") && plainName(line.slice(3)) === place;
-  const start = lines.findIndex((line) => line === `<a id="${place}"></a>` || isHeading(line));
+  const start = lines.findIndex((line) => line.startsWith(`<a id="${place}"></a>`) || isHeading(line));
   const premises = lines.slice(start).find((line) => line.startsWith("**Premises.**"))!;
   return premises.split(". ")[0]!.replaceAll(/except [^;]*/g, "");
 }

@@ -15,14 +15,18 @@ import { explainClaims, readAll } from "./host-model.ts";
 import { origin } from "./subjects.ts";
 
 const opening = [
-  "An election cannot stop an old leader from writing to your data. A *fence* can: it is the highest epoch that a leader has written there. Two rules make it work:",
+  "An election cannot stop an old leader from writing to your data (the protected resource). A *fence* can: it is the highest epoch (fencing token) that a leader has written there.",
+  "[How to use it in a program](../production/guarantees.md#protect-your-data) · [How to read this page](README.md#how-to-read-a-page)",
+];
+
+const argument = [
+  "Two rules make a fence work:",
   [
     "1. Each leader **raises the fence** before its first read, and waits for the answer. The fence becomes the leader's epoch. If it is already higher, the leader is refused.",
     "2. Your data **refuses every write of a lower epoch**. It compares and writes in one atomic step.",
   ].join("\n"),
   "The model runs the unchanged reducer of an election, and one more process stands for your data: a counter with a fence. A new leader sends `raise`. Then it reads the counter with `get`, adds 1, and writes the sum with `set`. It makes two such additions. It never checks whether it still leads, so its work goes on after its reign has ended. It can pause anywhere and for any time, and each request and each answer can be late.",
-  "The first results are for the [lease over a record](record-lease.md), with a store, two candidates and your data. The same claims are checked [over Raft](#raft).",
-  "[Protect your data](../production/guarantees.md#protect-your-data) shows how to do this in a program · [How to read this page](README.md#how-to-read-a-page)",
+  "The results on this page are for the [lease over a record](record-lease.md), with a store, two candidates and your data. The same claims are checked [over Raft](#raft).",
 ];
 
 const appendix = [
@@ -46,6 +50,8 @@ export async function gatherFencing(counterexamples: Counterexamples): Promise<S
     title: "fencing",
     origin,
     opening,
+    argument,
+    hasSecondPage: true,
     claims,
     examples,
     explored,

@@ -4,6 +4,7 @@ import { withWitnesses } from "../../../model/checker/index.ts";
 import type { Explained, Subject } from "../../../model/output/pages/subject.ts";
 import type { Counterexamples } from "./counterexamples.ts";
 import { lessons } from "./lessons/index.ts";
+import { place } from "./placement.ts";
 import { listDeclarations } from "./reducer-source.ts";
 import { type Pinned, readPins } from "./scenarios.ts";
 import { findCounterexample, indexFolder, listBugs } from "./subjects.ts";
@@ -31,7 +32,7 @@ export async function explainClaims(
       counterexample: findCounterexample(row, claim, explored, counterexamples),
     });
   }
-  return { claims, examples: all.filter(({ kind }) => kind === "sometimes") };
+  return { claims: claims.map((one) => place(one, row)), examples: all.filter(({ kind }) => kind === "sometimes") };
 }
 
 /** @param isFault - whether the entries are rows of the table of results */

@@ -2,7 +2,7 @@
 import { scenarioInWords } from "../../../model/cli/options/scenario.ts";
 import { type Exhibit, exhibits, findClaim, modelOf, sourcesOf } from "../../../model/museum/index.ts";
 import { capitalize, escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
-import { makeHeadings } from "../../../model/output/pages/page.ts";
+import { placeClaims } from "../../../model/output/pages/page.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
 import { nameClaim } from "../../../model/output/text/claims.ts";
 import { counted } from "../../../model/output/text/words.ts";
@@ -34,7 +34,7 @@ function writeExhibit(exhibit: Exhibit): readonly string[] {
   const { name, title, story, seen, place, ground, scenario, parameters, steps } = exhibit;
   const sources = sourcesOf(exhibit);
   const claim = findClaim(modelOf(place), exhibit.claim);
-  const link = `[${nameClaim(claim)}](${place.algorithm}.md#${makeHeadings([claim]).get(claim.name)!.place})`;
+  const link = `[${nameClaim(claim)}](${place.algorithm}.md#${placeClaims([claim]).get(claim.name)!})`;
   const conditions = [
     ...scenarioInWords(scenario).map(escapeText),
     ...(parameters === undefined ? [] : [`parameters ${writeCode(JSON.stringify(parameters))}`]),

@@ -1,17 +1,20 @@
 /** Gathers what the page of an algorithm says: claims and reasons, pinned results, proofs and known bugs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { type Row, rows } from "../../../model/catalogue/index.ts";
+import { pinned, pinnedRecoveries } from "../../../model/catalogue/pins.ts";
 import { addReason, findReasons } from "../../../model/catalogue/reasons.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { withWitnesses } from "../../../model/checker/index.ts";
+import { mapOf } from "../../../model/matrix/map.ts";
 import { exhibits } from "../../../model/museum/index.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
-import { makeHeadings } from "../../../model/output/pages/page.ts";
+import { placeClaims } from "../../../model/output/pages/page.ts";
 import { type FindPredicate, indexPredicates } from "../../../model/output/pages/predicates.ts";
 import { isEverythingBut } from "../../../model/output/pages/premises.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
 import {
   type Counterexample,
+  type Election,
   type Explained,
   listFailures,
   listResults,
@@ -27,6 +30,7 @@ import type { Counterexamples } from "./counterexamples.ts";
 import { lessons } from "./lessons/index.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { addMajorities } from "./majorities.ts";
+import { inOwnWords, nameEpoch, place } from "./placement.ts";
 import { describeProof, writeProofs } from "./proofs.ts";
 import { addRecovery } from "./recovery.ts";
 import { listDeclarations } from "./reducer-source.ts";
@@ -38,6 +42,7 @@ export const origin = "<!-- Written by `npm run docs:pages`. Do not edit. -->";
 
 const root = new URL("../../../", import.meta.url);
 const findPredicate = indexFolder("spec");
+const map = mapOf(pinned, pinnedRecoveries);
 
 /** Finds the predicates of claims in a folder, given by its path from the root of the repository. */
 export function indexFolder(...folders: readonly string[]): FindPredicate {
@@ -71,26 +76,45 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
     variants.push(await gatherVariant(other, [row, ...others.slice(0, i)], counterexamples));
   }
   const claims = own.claims.map(({ claim }) => claim);
-  const headings = makeHeadings(claims);
-  const linkTo = (name: string): string => `[${nameAmong(name, claims)}](#${headings.get(name)!.place})`;
-  const links = listed(variants.map(({ title, place }) => `[${title}](#${place})`));
+  const places = placeClaims(claims);
+  const linkTo = (name: string): string => `[${nameAmong(name, claims)}](#${places.get(name)!})`;
+  const links = listed(variants.map((variant) => `[${variant.title}](#${variant.place})`));
   return {
-    ...{ ...own, origin, variants, file: row.id, title: findTitle(row).replace(/^The /, "the ") },
+    ...{ ...own, origin, variants, file: row.id, title: nameInSentence(findTitle(row)) },
     opening: [
+      `[How the algorithm works](../algorithms/${row.id}.md) · [How to read this page](README.md#how-to-read-a-page)`,
+    ],
+    argument: [
       ...addMajorities(
         row.id,
-        findReasons(row.id)!.argument.map((text) => writeReason(text, [...headings.keys()], linkTo)),
+        findReasons(row.id)!.argument.map((text) => writeReason(text, [...places.keys()], linkTo)),
       ),
       ...(row.id in recoveryLessons
         ? ["[Recovery](#recovery) explains why a leader is elected after a fault, and why it stays."]
         : []),
       ...(others.length === 0 ? [] : [`${describeParameters(row)} For other parameters, see ${links}.`]),
-      `[How the algorithm works](../algorithms/${row.id}.md) · [How to read this page](README.md#how-to-read-a-page)`,
     ],
+    election: readElection(row),
+    hasSecondPage: true,
     terms: Object.assign({}, ...[...others, row].map(({ id }) => findReasons(id)?.terms)),
     appendix: writeProofs(row),
     draw: drawSequence,
   };
+}
+
+/** A title that is no proper name needs an article: “Invariants of the token ring”. */
+function nameInSentence(title: string): string {
+  return title.replace(/^The /, "the ").replace(/^(Token ring|Lease)\b/, (noun) => `the ${noun.toLowerCase()}`);
+}
+
+/** The answers of the crisis matrix for a row. */
+function readElection(row: Row): Election {
+  const answers = Object.values(map[row.id]!).map(({ crisis, marks: [leaders, recovery] }) => ({
+    fault: crisis,
+    leaders,
+    recovery,
+  }));
+  return { answers, recoveryLink: "../concepts/matrix.md", epoch: nameEpoch(row) };
 }
 
 /** @param earlier - the rows that the page has shown before it */
@@ -118,7 +142,7 @@ async function gatherRow(
   const all = [...row.model.claims, ...further.filter(({ name }) => name !== epochsTellLeadersApart().name)]
     .flatMap((claim) => withWitnesses([claim]))
     .filter((claim, i, claims) => claims.findIndex(({ name }) => name === claim.name) === i)
-    .map((claim) => addReason(row.id, claim));
+    .map((claim) => inOwnWords(addReason(row.id, claim), row));
   const claims = all
     .filter(({ kind }) => kind !== "sometimes")
     .sort((a, b) => Number(b.name === row.promise) - Number(a.name === row.promise));
@@ -144,7 +168,7 @@ async function gatherRow(
   }
   return {
     explored,
-    claims: await addRecovery(explained, material, findPredicate),
+    claims: (await addRecovery(explained, material, findPredicate)).map((one) => place(one, row)),
     examples: all.filter(({ kind }) => kind === "sometimes"),
   };
 }

@@ -12,7 +12,12 @@ import { explainClaims, readAll } from "./host-model.ts";
 import { origin } from "./subjects.ts";
 
 const opening = [
-  "During a rollout, the processes of a cluster have different lists. If each counted votes by its own list, two groups could each have a majority. So the host between processes keeps the voters in a *roster*, which every message carries. The list in the options is only a *wish*. Five rules are added to the unchanged reducer of [Raft with PreVote and CheckQuorum](raft-production.md):",
+  "During a rollout, the processes of a cluster have different lists of members. If each counted votes by its own list, two groups could each have a majority. This page shows how the host between processes changes the membership safely.",
+  "[How to change the processes](../reference/hosts/processes.md#change-the-processes) · [How to read this page](README.md#how-to-read-a-page)",
+];
+
+const argument = [
+  "The host keeps the voters in a *roster* (the configuration), which every message carries. The list in the options is only a *wish*. Five rules are added to the unchanged reducer of [Raft with PreVote and CheckQuorum](raft-production.md):",
   [
     "1. **The leader changes the roster**, by one voter at a time. Each process keeps the newest roster that it sees.",
     "2. **A process without a file follows the leader.** It votes only above the epoch of its clock, and reports that epoch as a *floor*. The next candidate skips to a term above it.",
@@ -20,7 +25,7 @@ const opening = [
     "4. **A majority of a shorter list overrides the roster**, if the removed voters stay silent and the others cannot elect without them.",
     "5. **A process yields to a *rival***: a cluster that was founded apart, and has the same list. Once it has met the rival, it leads only with a majority of that list, even if calls between the two clusters work in one direction only.",
   ].join("\n"),
-  "Rules 3 and 4 take a silent process for stopped. **No design can tell a stopped process from a partition.** If the silent processes still run, or come back at that moment, there can be two leaders. The scenarios *override in a partition* and *founding apart* show that.",
+  "Rules 3 and 4 assume that a silent process has stopped. **No design can tell a stopped process from a partition.** If the silent processes still run, or come back at that moment, there can be two leaders. The scenarios *override in a partition* and *founding apart* show that.",
   "**What an operator must do.** The promises under faults have these premises:",
   writeList([
     "**Start the first cluster with one list**, and wait until all its processes are ready.",
@@ -30,8 +35,7 @@ const opening = [
     "**Keep the clocks synchronized**, and leave `firstEpoch` unset. [A lost file](../reference/hosts/processes.md#a-lost-file) has the exact condition.",
   ]),
   "Even then, a leader that is cut off can lead for a moment beside its successor, in an older epoch. That is the ✗ in the row *partition*, and the reason for [a fence](fencing.md).",
-  "Every row of the table below runs the host's own reducer with all five rules. The first rows put an established cluster under a crash, a partition and a change of voters. The two rows that combine faults have only two processes. A request *switches* any process between the old and the new list, at any moment, so it covers rollouts in every order. The process restarts with its file. If that list does not name it, it stops or becomes a learner. Epochs from the clock are multiples of 10.",
-  "[Change the processes](../reference/hosts/processes.md#change-the-processes) shows how to do this · [How to read this page](README.md#how-to-read-a-page)",
+  "Every row of [the table of results](#results) runs the host's own reducer with all five rules. The first rows put an established cluster under a crash, a partition and a change of voters. The two rows that combine faults have only two processes. A request *switches* any process between the old and the new list, at any moment, so it covers rollouts in every order. The process restarts with its file. If that list does not name it, it stops or becomes a learner. Epochs from the clock are multiples of 10.",
 ];
 
 const appendix = [
@@ -54,6 +58,8 @@ export async function gatherVoters(counterexamples: Counterexamples): Promise<Su
     title: "agreed voters",
     origin,
     opening,
+    argument,
+    hasSecondPage: true,
     ...(await explainClaims(
       { ...mainEntries[0]!, parameters: growth, model: rolloutModel },
       explored,

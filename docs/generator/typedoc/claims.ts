@@ -9,7 +9,7 @@ import {
 } from "typedoc";
 import { rows } from "../../../model/catalogue/index.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
-import { makeHeadings } from "../../../model/output/pages/page.ts";
+import { placeClaims } from "../../../model/output/pages/page.ts";
 import { writeNeeds, writePremises } from "../../../model/output/pages/premises.ts";
 import { plainName } from "../../../model/output/text/words.ts";
 import { type ExportedClaim, exportedAs } from "../claims.ts";
@@ -60,7 +60,7 @@ function attach(
 
 /** The sections about a claim. A function makes a new claim each time, which is known by its name and formula. */
 function listLinks({ claim, isMade }: ExportedClaim, project: ProjectReflection): readonly Piece[] {
-  const place = claim.kind === "sometimes" ? "what-must-happen" : makeHeadings([claim]).get(claim.name)!.place;
+  const place = claim.kind === "sometimes" ? "what-must-happen" : placeClaims([claim]).get(claim.name)!;
   return claimsOfRows.flatMap(({ row, claims }) => {
     const isThere = claims
       .flatMap((one) => [one, one.witness ?? one])

@@ -1,5 +1,6 @@
 /** The groups of the navigation. The folder of a page decides on its group, so that a new page needs no entry here. */
 import { posix } from "node:path";
+import { nameSecondPage } from "../../../model/output/pages/second-page.ts";
 
 /** A group of the navigation. */
 export interface Group {
@@ -78,8 +79,13 @@ export function placeOf(file: string): readonly [group: number, place: number] {
   return [group, place < 0 ? first.length : place];
 }
 
-/** The page below which a page of a subfolder stands: the README there, or the page that is named like the folder. */
+/**
+ * The page below which a page stands. For a second page of invariants, that is the first. For a page of a subfolder, it is
+ * the README there, or the page that is named like the folder.
+ */
 export function findParent(file: string, files: ReadonlySet<string>): string | undefined {
+  const first = file.replace(`${nameSecondPage("")}.md`, ".md");
+  if (first !== file && files.has(first)) return first;
   const folder = posix.dirname(file);
   if (!folder.includes("/")) return undefined;
   return [`${folder}/README.md`, `${folder}.md`].find((parent) => parent !== file && files.has(parent));

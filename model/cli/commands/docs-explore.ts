@@ -17,7 +17,7 @@ import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../opt
 import type { Given } from "../options/options.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { describeRowLeftOut } from "../report/left-out.ts";
-import { writeRecovery } from "./docs-recovery.ts";
+import { type FaultAnswers, listAnswers, writeRecovery } from "./docs-recovery.ts";
 import { listRefusedCells } from "./matrix/further-rows.ts";
 import { gathered } from "./matrix/matrix-runs.ts";
 import { canLoadAgain } from "./matrix/matrix-source.ts";
@@ -35,8 +35,10 @@ export interface Found {
   readonly faults: readonly { readonly entry: Entry; readonly decision: Decision }[];
   /** Markdown: the section on recovery; `undefined` if the protocol is no election. */
   readonly recovery: readonly string[] | undefined;
-  /** Whether some results are missing. */
-  readonly isInterrupted: boolean;
+  /** The answers of `matrix`; `undefined` if the protocol is no election. */
+  readonly answers: readonly FaultAnswers[] | undefined;
+  /** Which results are missing because of an interruption, as sentences. */
+  readonly gaps: readonly string[];
   /** What the searches left out, as sentences. */
   readonly leftOut: readonly string[];
   /** The role diagram, and the Markdown that shows it from a path; `undefined` if no process ever started. */
@@ -114,9 +116,9 @@ export async function exploreForPage(
     claims,
     faults,
     recovery: elects ? writeRecovery(decided, question) : undefined,
-    isInterrupted: gaps.length > 0,
+    answers: elects ? listAnswers(decided, question) : undefined,
+    gaps,
     leftOut: [
-      ...gaps,
       ...refusals,
       ...describeRowLeftOut(
         faults.map(({ decision }) => decision),

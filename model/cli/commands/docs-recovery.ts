@@ -1,7 +1,14 @@
 /** The section of a page on whether an election recovers from each fault. */
 
-import { foundIn, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
-import { formatMark, isOpen, markOf, markRecovery } from "../../matrix/marks.ts";
+import {
+  type CellResult,
+  foundIn,
+  hasRecovery,
+  type RecoveryResult,
+  recoveryOf,
+  safetyOf,
+} from "../../matrix/cell-result.ts";
+import { formatMark, isOpen, type Mark, markOf, markRecovery, markSafety } from "../../matrix/marks.ts";
 import { countTicks, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
@@ -15,8 +22,8 @@ import type { Gathered } from "./matrix/matrix-runs.ts";
 
 const moreEffort = "A higher `--max-states` adds no effort for recovery here. Give it to `interregnum matrix` instead.";
 
-/** Markdown: the word of `matrix` for each fault, a legend, and the commands that show the failures. */
-export function writeRecovery(faults: readonly Gathered[], question: PageQuestion): readonly string[] {
+/** The cells of `matrix` for those faults whose searches have ended. */
+function findCells(faults: readonly Gathered[], question: PageQuestion): readonly (CellResult & RecoveryResult)[] {
   const answered = faults.filter(({ answer }) => answer.safety !== undefined);
   const asInMatrix = answered.map(({ entry, answer }) => {
     const asked = findMatrixEntry(entry, question);
@@ -24,11 +31,31 @@ export function writeRecovery(faults: readonly Gathered[], question: PageQuestio
     const hasOwn = entry.own !== undefined && asked.given !== undefined;
     return hasOwn ? { entry, answer: { ...answer, own: answer.page!.decision } } : { entry: asked, answer };
   });
-  const cells = foundIn(asInMatrix).filter(hasRecovery);
-  const marks = faults.map(({ entry: { crisis } }) => {
+  return foundIn(asInMatrix).filter(hasRecovery);
+}
+
+/** The answers of `matrix` under one fault. */
+export interface FaultAnswers {
+  readonly fault: string;
+  readonly leaders: Mark;
+  readonly recovery: Mark;
+}
+
+/** How many can lead under each fault, and whether one leads again. */
+export function listAnswers(faults: readonly Gathered[], question: PageQuestion): readonly FaultAnswers[] {
+  const cells = findCells(faults, question);
+  return faults.map(({ entry: { crisis } }) => {
     const cell = cells.find(({ entry }) => entry.crisis === crisis);
-    return cell === undefined ? markOf("undecided") : markRecovery(recoveryOf(cell));
+    return cell === undefined
+      ? { fault: crisis!, leaders: markOf("undecided"), recovery: markOf("undecided") }
+      : { fault: crisis!, leaders: markSafety(safetyOf(cell)), recovery: markRecovery(recoveryOf(cell)) };
   });
+}
+
+/** Markdown: the word of `matrix` for each fault, a legend, and the commands that show the failures. */
+export function writeRecovery(faults: readonly Gathered[], question: PageQuestion): readonly string[] {
+  const cells = findCells(faults, question);
+  const marks = listAnswers(faults, question).map(({ recovery }) => recovery);
   const rows = faults.map(({ entry }, i) => [entry.crisis!, formatMark(marks[i]!)]);
   const meanings = explainWords(marks.map(formatMark));
   const otherAmounts = cells.flatMap(({ recovery: { entry } }) => {

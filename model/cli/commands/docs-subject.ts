@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
 import { findCrisis } from "../../catalogue/crises.ts";
@@ -26,6 +27,7 @@ import {
   type Subject,
 } from "../../output/pages/subject.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
+import { standardClaimNames } from "../../output/text/standard-names.ts";
 import { packageRoot } from "../../package-root.ts";
 import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
@@ -39,7 +41,7 @@ import { origin } from "./docs-files.ts";
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
-  { claims: given, faults, recovery, leftOut }: Found,
+  { claims: given, faults, recovery, answers, gaps, leftOut }: Found,
   { file, directory }: { readonly file: string; readonly directory: string },
 ): Subject {
   const { name, isBuiltIn } = protocol;
@@ -77,6 +79,7 @@ export function gatherSubject(
     return found.sort((a, b) => a.effort - b.effort)[0];
   };
   const { parameters } = faults[0]!.decision;
+  const hasTerms = explored.some(({ hasAllTerms, relativeEpochs }) => hasAllTerms || relativeEpochs);
   return {
     ...{ file, origin, explored, recovery, title: name },
     opening: [
@@ -84,12 +87,15 @@ export function gatherSubject(
       ...(parameters === null || parameters === undefined
         ? []
         : [`Parameters: ${writeCode(JSON.stringify(parameters))}`]),
-      ...leftOut.map(escapeText),
+      ...gaps.map(escapeText),
     ],
+    election: answers && { answers, recoveryLink: "#recovery-from-faults", epoch: hasTerms ? "term" : undefined },
+    leftOut: leftOut.map(escapeText),
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")
       .map((claim) => ({
         claim,
+        standardName: isBuiltIn || isReadyMade(claim) ? standardClaimNames[claim.name] : undefined,
         predicate: findSourceOf(claim),
         counterexample: findCounterexample(claim.name),
         outlooks: faults.flatMap((fault) => findOutlook(fault, claim.name)),
@@ -98,6 +104,11 @@ export function gatherSubject(
     terms: (isBuiltIn && findReasons(name)?.terms) || {},
     draw: (trace, title) => sequenceDiagram(trace, title),
   };
+}
+
+/** A user's own claim may have the name of a built-in one, and mean something else. */
+function isReadyMade({ name, formula }: Claim): boolean {
+  return [atMostOneLeads(), oneLeaderPerEpoch()].some((ours) => ours.name === name && ours.formula === formula);
 }
 
 function findOutlook({ entry, decision }: Found["faults"][number], name: string): NonNullable<Explained["outlooks"]> {

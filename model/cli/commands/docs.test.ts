@@ -33,6 +33,23 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(page).toContain("```ts\n({ processes: [judge, ...others] }) =>\n  judge?.state === undefined ||");
   expect(page).toContain("except *amnesia* and *lost write*.");
   expect(page).toContain("| partition | ✓ | ✓ |");
+  expect(page.split(/^## /m)[1]).toMatchInlineSnapshot(`
+    "Promises
+
+    | promise | statement | assumes | evidence |
+    | --- | --- | --- | --- |
+    | [Leaders are chosen](#leaders-are-chosen) | Only the process that the judge has chosen leads. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
+    | [Mutual exclusion: at most one leads](#at-most-one-leads) | At most one process leads at any time. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
+    | [Liveness: recovery](#recovery-from-faults) | After the last fault, one process leads permanently. | A single fault that the evidence does not name, and timely messages after it. | Checked in 9 scenarios. **Stuck** under crash-stop, crash-recovery and 7 more. |
+
+    - **Crash-recovery** (*crash and return*): There are never two leaders at once. Every promise applies. Afterwards, there may never be exactly one leader again.
+    - **Partition**: There are never two leaders at once. Every promise applies. Afterwards, there may never be exactly one leader again.
+    - **Disk loss** (*amnesia*): There can be two leaders (split brain), and no fencing token protects your data. Not promised, and can fail: [leaders are chosen](#leaders-are-chosen) and [at most one leads](#at-most-one-leads). Afterwards, there may never be exactly one leader again.
+
+    A *promise* is a property (*claim*) that is guaranteed under its assumptions (*premises*). Where a row only rules out some faults, all others may occur in any number. *Checked* means that the model checker tried every order of events of 3 processes, in [18 fault scenarios](#results) one at a time. See [what it left out](#what-was-explored).
+
+    "
+  `);
   expect(read("invariants/appointment/roles.svg")).toContain(">judge<");
 
   expect(read("invariants/appointment/what-rests-on-what.svg")).toMatch(/>leaders are<.*>at most one leads</s);
@@ -68,10 +85,15 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   const page = await document("bold", guide.replace('everythingBut("amnesia", "lost write")', "everythingBut()"));
   expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
+  const [, opening] = page.split(/^## /m);
+  expect(opening).toContain("| Any faults may occur. | **Violated** under disk loss and lost write. |");
+  expect(opening).toMatch(/Disk loss.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
   expect(page).toContain(", **within its premises**, a shortest counterexample");
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | undecided | undecided |");
   expect(limited).toContain("| partition | undecided | undecided |");
+  expect(limited).toMatch(/^\| \[Leaders are chosen\].*Undecided under crash-stop/m);
+  expect(limited).toMatch(/^- \*\*Partition.*Undecided: \[leaders are chosen\]/m);
   // A search in rounds sees all of a few states before it looks at the limit.
   expect(limited).toContain("| calm | ✓ | ✓ |");
 });

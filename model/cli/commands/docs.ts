@@ -66,8 +66,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     terminal.err("Interrupted: no page was written.");
     return 3;
   }
+  const isInterrupted = found.gaps.length > 0;
   // A part must not replace a whole page.
-  const target = found.isInterrupted ? findTargetOfPart(whole) : whole;
+  const target = isInterrupted ? findTargetOfPart(whole) : whole;
   const subject = gatherSubject(protocol, found, { file: target.name, directory: terminal.directory });
   const files = writePage({ ...subject, ...(found.roles && { roles: found.roles.show(`${target.name}/roles.svg`) }) });
   const all = new Map([...files, ...(found.roles ? [[`${target.name}/roles.svg`, found.roles.svg] as const] : [])]);
@@ -75,10 +76,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const lines = [
     `Wrote ${target.shown}, with ${counted(subject.claims.length, "claim")} and ${counted(all.size - 1, "picture")}.`,
     ...summarize(subject, proposeEffort(protocol.model, found.faults[0]!.entry.scenario.bounds, given["max-states"])),
+    ...found.gaps,
     ...found.leftOut,
   ];
   terminal.out(lines.flatMap((line) => wrapped(printable(line), terminal.width)).join("\n"));
-  return found.isInterrupted ? 3 : 0;
+  return isInterrupted ? 3 : 0;
 }
 
 /** What a reader of the page would ask its author about. */

@@ -32,7 +32,7 @@ const demands: Readonly<Record<Claim["kind"], string>> = {
   everyStep: "must be true for every step of a process, given its views before and after the step",
   monotone: "must never decrease in a step of a process, including a crash",
   eventually: "must be true at some moment of every fair run",
-  alwaysEventually: "must be true again and again in every fair run",
+  alwaysEventually: "must be true infinitely often in every fair run",
   eventuallyAlways: "must be true from some moment on in every fair run",
   leadsTo: "has two parts: in every fair run, the second must be true at or after each moment at which the first is",
   recoverable: "must be able to become true from every reachable state",
@@ -143,7 +143,7 @@ function showRun(trace: Trace, { title, more, file, isFolded }: Showing, { place
   const picture = `![Sequence diagram of the counterexample](${book.file}/${earlier?.file ?? file}.svg)`;
   if (isFolded)
     return [writeFolded(`This run in ${counted(trace.steps.length, "step")}`, [picture, ...more].join("\n\n"))];
-  return [earlier === undefined ? picture : `It is drawn [above](#${earlier.place}).`, ...more];
+  return [earlier === undefined ? picture : `It is the same as [this run](#${earlier.place}).`, ...more];
 }
 
 /** Whether a claim has a formula of its own. The default one only repeats the name. */

@@ -4,7 +4,7 @@ import { identifyClaim } from "../../../spec/titles.ts";
 import { nameClaim } from "../text/claims.ts";
 import { reasonInWords } from "../text/not-tested.ts";
 import { counted } from "../text/words.ts";
-import { escapeText, writeList } from "./markdown.ts";
+import { escapeText } from "./markdown.ts";
 import { writeReason } from "./reason.ts";
 import { type Explained, type Explored, listResults } from "./subject.ts";
 
@@ -39,8 +39,7 @@ export function writeEvidence(
     ...(steps.length === 0
       ? []
       : [
-          "Tests check these parts of the reason as claims of their own:",
-          writeList(steps.map((step) => `“${writeReason(step)}”`)),
+          `Tests also check the ${steps.length === 1 ? "step" : "steps"} of the reason with these words: ${steps.map((step) => `“${writeReason(step)}”`).join("; ")}.`,
         ]),
     ...(source === undefined ? [] : [`**Source.** ${escapeText(source.replace(/\.$/, ""))}.`]),
   ];

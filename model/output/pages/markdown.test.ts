@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
-import { escapeText, makeHeading, writeBlock, writeCode, writeTable } from "./markdown.ts";
+import { escapeText, makePlace, writeBlock, writeCode, writeHeading, writeTable } from "./markdown.ts";
 
 const markdown = new MarkdownIt({ html: true, linkify: true });
 const { escapeHtml } = markdown.utils;
@@ -24,8 +24,10 @@ test("Any text is shown as it is: in a paragraph, a table, a line of code and a 
 
 test("A heading that renderers may name differently has an anchor, and no place is given twice", () => {
   const taken = new Set(["notation"]);
-  expect(makeHeading("One leads", taken)).toEqual({ place: "one-leads", markdown: "## One leads" });
-  expect(makeHeading("One leads!", taken).markdown).toBe('<a id="one-leads-no-2"></a>\n\n## One leads&#33;');
-  expect(makeHeading("Notation", taken).place).toBe("notation-no-2");
-  expect(makeHeading("唯一", taken).place).toBe("claim");
+  expect(writeHeading(2, "One leads", [makePlace("One leads", taken)])).toBe("## One leads");
+  expect(writeHeading(2, "One leads!", [makePlace("One leads!", taken)])).toBe(
+    '<a id="one-leads-no-2"></a>\n\n## One leads&#33;',
+  );
+  expect(makePlace("Notation", taken)).toBe("notation-no-2");
+  expect(makePlace("唯一", taken)).toBe("claim");
 });

@@ -57,25 +57,26 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** A heading of the second level, and its place for links. */
-export interface Heading {
-  readonly place: string;
-  readonly markdown: string;
-}
-
-/**
- * Makes a heading whose place is not in `taken`, and adds the place there.
- *
- * @remarks
- * Renderers agree on the place of a heading only if it consists of simple words. Any other gets an anchor.
- */
-export function makeHeading(text: string, taken: Set<string>): Heading {
+/** Makes a place for links that is not in `taken`, and adds it there. */
+export function makePlace(text: string, taken: Set<string>): string {
   const wanted = plainName(text.replaceAll(/[^\w]/g, " ")).slice(0, 60).replace(/-$/, "") || "claim";
   let place = wanted;
   for (let number = 2; taken.has(place); number++) place = `${wanted}-no-${number}`;
   taken.add(place);
-  const isSimple = /^[a-z]+([ -][a-z]+)*$/i.test(text) && place === plainName(text);
-  return { place, markdown: `${isSimple ? "" : `<a id="${place}"></a>\n\n`}## ${escapeText(text)}` };
+  return place;
+}
+
+/**
+ * A heading that links find at each of these places.
+ *
+ * @remarks
+ * Renderers agree on the place of a heading only if it consists of simple words. Any other place gets an anchor.
+ */
+export function writeHeading(level: number, text: string, places: readonly string[]): string {
+  const isSimple = /^[a-z]+([ -][a-z]+)*$/i.test(text);
+  const anchors = places.filter((place) => !isSimple || place !== plainName(text)).map((id) => `<a id="${id}"></a>`);
+  const heading = `${"#".repeat(level)} ${escapeText(text)}`;
+  return anchors.length === 0 ? heading : `${anchors.join("")}\n\n${heading}`;
 }
 
 function joinLines(text: string): string {

@@ -1,7 +1,9 @@
 /** The signs in the tables and formulas of a page. A page explains those that it uses, and no others. */
+import { nameFault } from "../text/standard-names.ts";
 import { bracket, explainWords } from "../text/vocabulary.ts";
+import { listed } from "../text/words.ts";
 import { escapeText, writeCode, writeList } from "./markdown.ts";
-import type { Finding } from "./subject.ts";
+import type { Explored, Finding } from "./subject.ts";
 
 const marks: Readonly<Record<Finding["verdict"], string>> = {
   holds: "✓",
@@ -23,7 +25,17 @@ export function markFinding({ verdict, outlook, claimed, isProved, isLuck }: Fin
 /** Markdown: what the marks of these findings mean. */
 export function explainMarks(findings: readonly Finding[]): string {
   const meanings = explainWords(findings.map(markFinding));
-  return writeList(meanings.map(([word, meaning]) => `**${word}**: ${meaning}.`));
+  return writeList(meanings.map(([word, meaning]) => `**${word}**: ${word === "not tested" ? vacuous : meaning}.`));
+}
+
+/** A page knows why a claim is not tested, so its legend needs no example, which might not fit. */
+const vacuous = "true only vacuously here; the section of the claim says what did not occur";
+
+/** Markdown: what the field calls these faults, where it has another word. */
+export function explainFaults(explored: readonly Explored[]): readonly string[] {
+  const renamed = explored.filter(({ name, isFault }) => isFault && nameFault(name) !== name);
+  const names = renamed.map(({ name }) => `${nameFault(name)} (*${name}*)`);
+  return names.length === 0 ? [] : [`The rows have our names for ${listed(names)}.`];
 }
 
 const signs: readonly (readonly [sign: string, meaning: string, found?: RegExp])[] = [
@@ -32,7 +44,7 @@ const signs: readonly (readonly [sign: string, meaning: string, found?: RegExp])
   ["′", "the value after the step"],
   ["◇", "at some moment of every fair run", /(?<!□)◇(?!□)/],
   ["◇□", "from some moment on, in every fair run"],
-  ["□◇", "again and again, in every fair run"],
+  ["□◇", "infinitely often, in every fair run"],
   ["⇝", "is followed by, in every fair run"],
   ["AG EF", "can still be reached from every state"],
   ["EF", "in some reachable state", /(?<!AG )EF/],
@@ -51,7 +63,7 @@ const signs: readonly (readonly [sign: string, meaning: string, found?: RegExp])
 
 /** The names in the formulas of the claims that the package exports for any election. */
 const commonTerms: Readonly<Record<string, string>> = {
-  "leader(p)": "the process that p takes for the leader; p leads if this is p itself",
+  "leader(p)": "the process that p believes to be the leader; p leads if this is p itself",
   "epoch(p)": "the number of the election that p is in, such as a term, a ballot or a view",
   "led(p, e)": "p has led in epoch e, now or earlier",
   "elected(p)": "p leads",

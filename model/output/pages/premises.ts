@@ -1,11 +1,13 @@
 /** The premises of a claim and the conditions of an exploration, in words. */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { type Crisis, crises, hasHazard } from "../../../spec/crisis.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { failingLinkBudget } from "../text/failing-links.ts";
 import { linksInWords } from "../text/links.ts";
+import { nameFault } from "../text/standard-names.ts";
 import { counted, listed } from "../text/words.ts";
-import { escapeText } from "./markdown.ts";
+import { capitalize, escapeText } from "./markdown.ts";
 import { type Explored, listResults } from "./subject.ts";
 
 /** Whether a crisis is one that `everythingBut` made. */
@@ -13,26 +15,76 @@ export function isEverythingBut({ name }: Crisis): boolean {
   return name.startsWith("everything that can go wrong");
 }
 
+/** The premises of a claim, by their kinds. */
+interface Premises {
+  /** Those that allow all faults but a few. */
+  readonly broad: readonly Crisis[];
+  /** Whether any is a crisis of the matrix. */
+  readonly hasKnown: boolean;
+  /** The names of the crises of the matrix whose fault may happen once, and of those whose fault may repeat. */
+  readonly once: readonly string[];
+  readonly often: readonly string[];
+  /** Those that the protocol defines itself. */
+  readonly own: readonly Crisis[];
+  readonly allowsLateStarts: boolean;
+}
+
+/** @param all - the explorations of its page. A fault that has brackets there does not count as promised */
+function sortPremises(claim: Claim, all: readonly Explored[]): Premises {
+  const { under } = claim;
+  const known = crises.filter(({ name, words }) => under.some((one) => one.name === name && one.words === words));
+  const broad = under.filter(isEverythingBut);
+  const lucky = listLuckyFaults(claim, all);
+  const promised = known.filter(({ name, hazards }) => !lucky.includes(name) && hazards.length > 0);
+  const named = (times: Crisis["times"]): readonly string[] =>
+    promised.filter((one) => one.times === times).map(({ name }) => name);
+  return {
+    broad,
+    hasKnown: known.length > 0,
+    once: named("once"),
+    often: named("any number of times"),
+    own: under.filter((one) => !broad.includes(one) && !known.some(({ name }) => name === one.name)),
+    allowsLateStarts: under.some(({ hazards }) => hasHazard(hazards, "asynchrony")),
+  };
+}
+
+/** Markdown: what a promise assumes, in the words of the field and short enough for a table. */
+export function summarizePremises(claim: Claim, all: readonly Explored[]): string {
+  const { broad, hasKnown, once, often, own, allowsLateStarts } = sortPremises(claim, all);
+  const single = once.length === 0 ? [] : [`a single ${listed(once.map(nameFault), "or")}`];
+  const alone = often.length === 0 ? [] : [`only ${listed(often.map(nameFault), "or")}`];
+  const narrow = [...single, ...alone];
+  const choices = [
+    ...broad.map((crisis) => {
+      const spared = listSpared(crisis).map(nameFault);
+      return spared.length === 0 ? "any faults may occur" : `no ${listed(spared, "or")}`;
+    }),
+    ...(hasKnown && broad.length === 0 ? ["no fault"] : []),
+    ...narrow,
+    ...own.map(({ name }) => `only “${escapeText(name)}”`),
+  ];
+  const needs = findNeeds(claim);
+  return [
+    `${capitalize(choices.join("; or "))}.`,
+    ...(allowsLateStarts ? [] : ["All start together."]),
+    ...(needs === undefined ? [] : [`Applies with ${escapeText(needs)}.`]),
+    ...(isLiveness(claim) && claim.kind !== "recoverable" ? ["A fair run."] : []),
+  ].join(" ");
+}
+
 /**
  * Markdown: when a claim is promised. Faults have the names that they have in the matrix.
  *
- * @param all - the explorations of its page. A fault that has brackets there is not listed as promised
+ * @param all - the explorations of its page
  */
 export function writePremises(claim: Claim, all: readonly Explored[] = []): string {
-  const { under } = claim;
-  if (under.length === 0) return "It is never promised. It is checked to show where it holds.";
-  const known = crises.filter(({ name, words }) => under.some((one) => one.name === name && one.words === words));
-  const broad = under.filter(isEverythingBut);
-  const own = under.filter((one) => !broad.includes(one) && !known.some(({ name }) => name === one.name));
-  const lucky = listLuckyFaults(claim, all);
-  const promised = known.filter(({ name }) => !lucky.includes(name));
-  const named = (times: Crisis["times"]): readonly string[] =>
-    promised.filter((one) => one.times === times && one.hazards.length > 0).map(({ name }) => `*${name}*`);
-  const [once, often] = [named("once"), named("any number of times")];
+  if (claim.under.length === 0) return "It is never promised. It is checked to show where it holds.";
+  const { broad, hasKnown, own, allowsLateStarts, ...named } = sortPremises(claim, all);
+  const [once, often] = [named.once.map((name) => `*${name}*`), named.often.map((name) => `*${name}*`)];
   const single = once.length === 0 ? [] : [`under a single ${listed(once, "or")}`];
   const cases = [
     ...broad.map(describeExceptions),
-    ...(known.length > 0 && broad.length === 0 ? ["when nothing goes wrong"] : []),
+    ...(hasKnown && broad.length === 0 ? ["when nothing goes wrong"] : []),
     ...(broad.length === 0 ? single : []),
     ...often.map((name) => `under ${name} alone`),
   ];
@@ -45,7 +97,6 @@ export function writePremises(claim: Claim, all: readonly Explored[] = []): stri
       (some, i) =>
         `${i === 0 ? "It" : "Beyond that, it"} is promised ${some.length > 1 ? `${some.slice(0, -1).join("; ")}; and ` : ""}${some.at(-1)}.`,
     );
-  const allowsLateStarts = under.some(({ hazards }) => hasHazard(hazards, "asynchrony"));
   return [
     ...promises,
     ...(broad.length === 0 ? [] : single.map((words) => `It is also promised ${words}, if nothing else goes wrong.`)),
@@ -53,6 +104,11 @@ export function writePremises(claim: Claim, all: readonly Explored[] = []): stri
     ...(broad.length > 1 ? ["These are alternatives: all faults of a run must fit one of them."] : []),
     ...(isLiveness(claim) && claim.kind !== "recoverable" ? [describeFairness(claim.fairness)] : []),
   ].join(" ");
+}
+
+/** What a claim needs in order to apply. That a claim about epochs needs epochs goes without saying. */
+function findNeeds({ needs }: Claim): string | undefined {
+  return needs?.words === oneLeaderPerEpoch().needs?.words ? undefined : needs?.words;
 }
 
 /** Markdown: a space and a sentence on what a claim needs in order to apply, or nothing. */
@@ -84,10 +140,14 @@ export function listLuckyFaults({ name }: Claim, all: readonly Explored[]): read
     .map(({ explored }) => explored.name);
 }
 
-function describeExceptions({ hazards }: Crisis): string {
-  const spared = crises.filter((crisis) => !crisis.hazards.every((hazard) => hasHazard(hazards, hazard)));
-  const except = spared.length === 0 ? "" : `, except ${listed(spared.map(({ name }) => `*${name}*`))}`;
-  return `under all faults, in any number and combination${except}`;
+/** The names of the crises of the matrix that a broad one leaves out. */
+function listSpared({ hazards }: Crisis): readonly string[] {
+  return crises.filter((one) => !one.hazards.every((hazard) => hasHazard(hazards, hazard))).map(({ name }) => name);
+}
+
+function describeExceptions(crisis: Crisis): string {
+  const spared = listSpared(crisis).map((name) => `*${name}*`);
+  return `under all faults, in any number and combination${spared.length === 0 ? "" : `, except ${listed(spared)}`}`;
 }
 
 function describeFairness(fairness: object): string {

@@ -1,7 +1,7 @@
 /** The parts of a page about all claims together: their results, their witnesses, and what was explored. */
 
 import { identifyClaim } from "../../../spec/titles.ts";
-import { claimInWords, nameClaim } from "../text/claims.ts";
+import { nameClaim } from "../text/claims.ts";
 import { reasonInWords } from "../text/not-tested.ts";
 import { counted, grouped, listed } from "../text/words.ts";
 import { hasFormula } from "./claim.ts";
@@ -54,16 +54,16 @@ export function writeResults({ claims, explored }: Results, linkTo: LinkTo): rea
       fault.name,
       ...some.map(({ name }) => listResults([fault], name).map(({ finding }) => markFinding(finding))[0] ?? ""),
     ]);
-    const head = some.map(({ name, kind }) => linkTo(name, claimInWords(name, kind)));
+    const head = some.map(({ name }) => linkTo(name));
     return writeTable(["fault", ...head], rows, ["---", ...some.map(() => ":-:")]);
   });
   const notes = untested.flatMap((one) => {
-    const { name, kind } = one.claim;
+    const { name } = one.claim;
     const results = listResults(explored, name);
     const held = results.filter(({ finding }) => finding.verdict.startsWith("holds")).length;
     if (held === 0 && columns.includes(one)) return [];
     const why = escapeText(reasonInWords(results[0]!.finding.reason!, [identifyClaim(one.claim.witness ?? one.claim)]));
-    const note = `No row tests ${linkTo(name, claimInWords(name, kind))}, because ${why}.`;
+    const note = `No row tests ${linkTo(name)}, because ${why}.`;
     return held === 0
       ? note
       : `${note} It is tested and holds in [${counted(held, "further scenario")}](#further-scenarios).`;
@@ -121,13 +121,28 @@ export function writeExamples({ claims, examples, explored }: Subject): readonly
   ];
 }
 
-/** Markdown: the words in the conditions of these explorations. */
+/** What the bounds of the checker itself limit. Any other bound limits the field of its name. */
+const boundWords: Readonly<Record<string, string>> = {
+  spread: "the gap between the lowest and the highest epoch",
+  depth: "the number of steps of a run",
+  inflight: "the number of messages in flight",
+};
+
+/** Markdown: the words in the conditions of these explorations. It explains only those that occur. */
 export function scenarioWords(explored: readonly Explored[]): string {
-  const isRelative = explored.some(({ relativeEpochs }) => relativeEpochs);
-  const allTerms = explored.some(({ hasAllTerms }) => hasAllTerms)
-    ? " *All terms* means any number of elections: the checker has seen that the code only compares, copies and raises its terms."
-    : "";
-  return `With *timely* timers, time passes in ticks, and a message arrives before the next tick unless the fault delays it. *Asynchronous* timers run out at any moment. A bound such as “term ≤ 2” leaves out the states beyond it.${isRelative ? " With *relative epochs* only the differences between epochs count, which covers any number of elections." : ""}${allTerms}`;
+  const bounds = new Map(explored.flatMap(({ scenario }) => Object.entries(scenario.bounds)));
+  const [example] = bounds;
+  return [
+    "With *timely* timers (a synchronous system), time passes in ticks, and a message arrives before the next tick unless the fault delays it. *Asynchronous* timers fire at any moment.",
+    example && `A bound such as “${escapeText(example.join(" ≤ "))}” leaves out the states beyond it.`,
+    ...Object.entries(boundWords).map(([name, words]) => bounds.has(name) && `The bound *${name}* limits ${words}.`),
+    explored.some(({ relativeEpochs }) => relativeEpochs) &&
+      "With *relative epochs* only the differences between epochs count, which covers any number of elections.",
+    explored.some(({ hasAllTerms }) => hasAllTerms) &&
+      "*All terms* means any number of elections: the checker has seen that the code only compares, copies and raises its terms.",
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /**
@@ -154,17 +169,15 @@ export function writeScenarios(
   const untestedByFaults = listUntestedByFaults({ claims, explored });
   const describe = (one: Explored): string => {
     const having = (...verdicts: readonly string[]): readonly string[] =>
-      claims.flatMap(({ claim: { name, kind } }) =>
-        listResults([one], name).flatMap(({ finding }) =>
-          verdicts.includes(finding.verdict) ? linkTo(name, claimInWords(name, kind)) : [],
-        ),
+      claims.flatMap(({ claim: { name } }) =>
+        listResults([one], name).flatMap(({ finding }) => (verdicts.includes(finding.verdict) ? linkTo(name) : [])),
       );
     const [failing, untested, open] = [having("violated"), having("not tested"), having("undecided")];
     const holding = having("holds", "holds within bounds").length;
-    const ticks = untestedByFaults.flatMap(({ claim: { name, kind } }) =>
+    const ticks = untestedByFaults.flatMap(({ claim: { name } }) =>
       listResults([one], name)
         .filter(({ finding }) => finding.verdict.startsWith("holds"))
-        .map(({ finding }) => `${linkTo(name, claimInWords(name, kind))} ${markFinding(finding)}`),
+        .map(({ finding }) => `${linkTo(name)} ${markFinding(finding)}`),
     );
     return [
       `**${escapeText(capitalize(one.name))}**${one.words === "" ? "" : `: ${escapeText(one.words)}`}.`,

@@ -105,6 +105,12 @@ export interface Explained {
   /** `steps` are the parts of its reason that are checked as claims of their own. */
   readonly claim: Claim & { readonly steps?: readonly string[] };
   readonly predicate: Predicate;
+  /** Its name in the literature, such as “Election Safety”. */
+  readonly standardName?: string | undefined;
+  /** Set if it is the claim that the election recovers. */
+  readonly isRecovery?: boolean;
+  /** Set if its section stands on the second page. */
+  readonly isAside?: boolean;
   readonly teaching?: Teaching | undefined;
   readonly counterexample?: Counterexample | undefined;
   /** The faults under which it is undecided, but a long run does not meet it, or a way back exists within bounds. */
@@ -125,6 +131,24 @@ export interface Explained {
   readonly bugs?: readonly string[];
 }
 
+/** An answer of the crisis matrix. */
+export interface Answer {
+  /** Such as `fenced` or `recovers`. */
+  readonly word: string;
+  readonly isPromised: boolean;
+  readonly isWithinBounds: boolean;
+}
+
+/** What the crisis matrix says about a protocol that has leaders. */
+export interface Election {
+  /** For each fault: how many can lead, and whether one leads again. */
+  readonly answers: readonly { readonly fault: string; readonly leaders: Answer; readonly recovery: Answer }[];
+  /** The address of the answers on recovery. */
+  readonly recoveryLink: string;
+  /** What the protocol calls its epochs, such as `term`; `undefined` if it has none. */
+  readonly epoch: string | undefined;
+}
+
 /** A protocol with its claims and results. */
 export interface Subject {
   /** The name of the page's file without `.md`, and of the folder with its pictures. It needs no escaping in a link. */
@@ -132,8 +156,15 @@ export interface Subject {
   readonly title: string;
   /** Markdown: a comment that says what wrote the page. */
   readonly origin: string;
-  /** Markdown: the paragraphs below the title. */
+  /** Markdown: the few lines between the title and the promises. */
   readonly opening: readonly string[];
+  /** Markdown: the paragraphs that say why the promises hold together. */
+  readonly argument?: readonly string[];
+  readonly election?: Election | undefined;
+  /** Markdown: the paragraphs on what the searches left out. */
+  readonly leftOut?: readonly string[];
+  /** Whether its variants, its scenarios and some of its claims stand on a second page. */
+  readonly hasSecondPage?: boolean;
   /** Markdown: the role diagram with its caption, if there is one. */
   readonly roles?: string | undefined;
   /** Markdown: the paragraphs on whether an election recovers from each fault. */
@@ -152,7 +183,7 @@ export interface Subject {
   readonly draw: (trace: Trace, title: string) => string;
 }
 
-/** Makes a link to the section of a claim. */
+/** Makes a link to the section of a claim. Its text is the title of the claim by default. */
 export type LinkTo = (claim: string, text?: string) => string;
 
 /** The same protocol with other parameters. It is a section of the page. */

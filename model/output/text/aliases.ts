@@ -2,6 +2,7 @@
  * The other names that a user may type for an algorithm, a crisis or a claim: those that a table prints, and the words
  * of the field. Case, spaces and punctuation do not count. Output and files have only the official names.
  */
+import { standardClaimNames, standardFaultNames } from "./standard-names.ts";
 import { plainName } from "./words.ts";
 
 /** Aliases, by the official names. */
@@ -20,35 +21,36 @@ export const algorithmAliases: Aliases = {
 };
 
 /** A report names the faults of a scenario, too, as in “not promised under restart”. Each means its mildest crisis. */
-export const crisisAliases: Aliases = {
-  calm: ["calm: no fault", "no fault", "no faults"],
-  "leader crash": ["crash", "crash-stop", "a node crashes", "a crash"],
-  "crash and return": ["crash, restart", "restart", "crash-recovery", "crash and restart", "and restarts", "a restart"],
-  amnesia: ["amnesia: disk wiped", "disk wiped", "disk loss"],
+export const crisisAliases: Aliases = addAliases(standardFaultNames, {
+  calm: ["calm: no fault", "no fault"],
+  "leader crash": ["crash", "a node crashes", "a crash"],
+  "crash and return": ["crash, restart", "restart", "crash and restart", "and restarts", "a restart"],
+  amnesia: ["amnesia: disk wiped", "disk wiped"],
   "lost message": ["loss", "message loss", "packet loss", "a lost message"],
   "duplicated message": ["duplication"],
   "reordered messages": ["reordering"],
-  "slow network": ["asynchrony", "asynchronous", "asynchronous network"],
+  "slow network": ["asynchrony", "asynchronous"],
   partition: ["network partition", "netsplit", "a partition"],
-  "torn step": ["torn step: half sent", "crash during a send"],
+  "torn step": ["torn step: half sent"],
   "lost write": ["lost write to disk"],
   "paused process": ["pause", "a pause", "GC pause"],
   "fast clock": ["clock drift", "clock skew"],
-  "missing link": ["missing link: 2 to 3", "one link down", "a link is down", "partial partition"],
-  "late messages": ["delay", "bounded delay"],
-};
+  "missing link": ["missing link: 2 to 3", "one link down", "a link is down"],
+  "late messages": ["delay"],
+});
 
-/** The names of claims in the literature. */
-export const claimAliases: Aliases = {
-  "at most one leads": ["mutual exclusion", "split brain", "no split brain"],
-  "one leader per epoch": ["election safety", "one leader per term"],
-  "leaders are up to date": ["election restriction"],
-  "leaders only append": ["leader append-only"],
-  "logs match": ["log matching"],
-  "leaders have what is committed": ["leader completeness"],
-  "state machines agree": ["state machine safety"],
-  "who heard from a leader votes for nobody else": ["leader stickiness"],
-};
+/** The names of claims in the literature, and those that the pages on Raft give them. */
+export const claimAliases: Aliases = addAliases(standardClaimNames, {
+  "at most one leads": ["split brain", "no split brain"],
+  "one leader per epoch": ["one leader per term"],
+  "epochs never go back": ["terms never go back"],
+});
+
+/** The standard name of each thing, followed by its other aliases. */
+function addAliases(standard: Readonly<Record<string, string>>, others: Aliases): Aliases {
+  const names = Object.keys({ ...others, ...standard });
+  return Object.fromEntries(names.map((name) => [name, [standard[name] ?? [], others[name] ?? []].flat()]));
+}
 
 /** The official name for an alias. */
 export function findAliased(typed: string, aliases: Aliases): string | undefined {
