@@ -1,6 +1,6 @@
 // @module-tag long
 /** The commands below each change on a page of invariants find its violation in a copy of the algorithm. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -23,6 +23,11 @@ async function expectViolation({ commands, solution }: Exercise): Promise<void> 
   const creation = readArguments(commands[0]!);
   const check = commands.at(-1)!;
   expect((await recorded(creation, { directory })).status).toBe(0);
+  const [, copy, line] = /in your copy (\S+), where it begins at line (\d+)\./.exec(commands[1]!)!;
+  const listLines = (text: string): readonly string[] => text.split("\n").slice(Number(line) - 2, Number(line));
+  const [before, after] = [listLines(readFileSync(join(directory, copy!), "utf8")), listLines(solution)];
+  expect(after[0], check).toBe(before[0]);
+  expect(after[1], check).not.toBe(before[1]);
   writeFileSync(join(directory, creation[1]!), solution);
   const { status, verdicts } = await recordedAsJson(readArguments(check), { directory });
   const named = verdicts.find(({ claim }) => check.endsWith(`--claim ${plainName(claim)}`));

@@ -12,6 +12,7 @@ import { recordedAsJson } from "../../model/cli/test/fixtures/recorder.ts";
 import { decideRecovery } from "../../model/matrix/cell.ts";
 import { formatMark } from "../../model/matrix/marks.ts";
 import { writePage } from "../../model/output/pages/page.ts";
+import type { Explained } from "../../model/output/pages/subject.ts";
 import { findCell } from "../generator/cells.ts";
 import { recoveryLessons } from "../generator/invariants/lessons/recovery.ts";
 import { findRecoveryEntry } from "../generator/invariants/recovery.ts";
@@ -19,8 +20,7 @@ import { gatherPage } from "../generator/pages.ts";
 
 describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { change }) => {
   test("is broken by a loop, in a scenario in which the unchanged reducer recovers", async () => {
-    const { claims } = await gatherPage(id);
-    const { trace } = claims.find(({ claim }) => claim.name === "recovery")!.teaching!.broken!;
+    const { trace } = (await findRecovery(id)).teaching!.broken!;
     expect(trace.repeatsFrom).toBeLessThan(trace.steps.length);
 
     const entry = findRecoveryEntry(change);
@@ -42,6 +42,25 @@ describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { chan
     const parts = sections.filter((section) => /^One (leads|can lead) /.test(section));
     expect(parts.join()).not.toMatch(/(not|never) promised/i);
   });
+});
+
+async function findRecovery(id: string): Promise<Explained> {
+  const { claims } = await gatherPage(id);
+  return claims.find(({ claim }) => claim.name === "recovery")!;
+}
+
+test("Recovery speaks of epochs only if the algorithm has them", async () => {
+  const { claim, premises, evidence } = await findRecovery("bully");
+  expect([claim.words, premises, evidence].join()).not.toMatch(/epoch|\bterms?\b|half/);
+  expect((await findRecovery("raft")).claim.words).toContain("your data accepts its epoch");
+});
+
+test("Recovery says which answers hold for all terms, and which only for a shorter fault", async () => {
+  const items = (await findRecovery("paxos")).premises!.split("\n");
+  const findItem = (crisis: string): string => items.find((item) => item.includes(`*${crisis}*`))!;
+  expect(findItem("partition")).toMatch(/for all terms \(epochs\)\.$/);
+  expect(findItem("late messages")).toContain("only for a fault of 2 ticks");
+  expect(findItem("slow network")).not.toContain("all terms");
 });
 
 test("The token ring does not recover if the processes that are up cannot reach each other", async () => {

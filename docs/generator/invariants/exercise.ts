@@ -44,7 +44,7 @@ export function findExercise(algorithm: string, { before, after, entry, claim, t
   return {
     commands: [
       `npx interregnum new ${file} --from ${algorithm}`,
-      `# Make the change above, from line ${line} of this file${relativeEpochs ? ", and uncomment the epochs of its model" : ""}.`,
+      `# Make the change above in your copy ${file}, where it begins at line ${line}${relativeEpochs ? ". Also uncomment the epochs of its model" : ""}.`,
       `${[`npx interregnum check ./${file}`, ...options].join(" ")}${flags} ${writeClaimOption(claim, model.claims)}`,
     ],
     solution: relativeEpochs ? changed.replace(/\/\/ (?=.*\bepochs: \w+Epochs)/, "") : changed,

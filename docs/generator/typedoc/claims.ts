@@ -10,8 +10,10 @@ import {
 import { rows } from "../../../model/catalogue/index.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
-import { writeNeeds, writePremises } from "../../../model/output/pages/premises.ts";
+import { writePremises } from "../../../model/output/pages/premises.ts";
 import { plainName } from "../../../model/output/text/words.ts";
+import type { Claim } from "../../../spec/claim.ts";
+import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { type ExportedClaim, exportedAs } from "../claims.ts";
 import { listScenarios } from "../invariants/scenarios.ts";
 import { documentAt } from "./files.ts";
@@ -48,14 +50,26 @@ function attach(
   exported: ExportedClaim,
   project: ProjectReflection,
 ): void {
-  const { claim } = exported;
+  const { claim, isMade } = exported;
   reflection.comment ??= new Comment();
   const { blockTags } = reflection.comment;
   blockTags.push(new CommentTag("@invariant", parts(`${escapeText(claim.words)}\n\n${writeCode(claim.formula)}`)));
   if (claim.kind !== "sometimes")
-    blockTags.push(new CommentTag("@premise", parts(writePremises(claim) + writeNeeds(claim))));
+    blockTags.push(new CommentTag("@premise", parts(writeAssumptions(claim, { isOfAlgorithm: !isMade }))));
   const links = listLinks(exported, project);
   if (links.length > 0) blockTags.push(new CommentTag("@evidence", parts(links)));
+}
+
+/**
+ * Markdown: when a claim is promised, and its precondition. An algorithm that makes a claim about its epochs has them,
+ * so that precondition concerns only a user's protocol.
+ */
+export function writeAssumptions(claim: Claim, { isOfAlgorithm }: { readonly isOfAlgorithm: boolean }): string {
+  const premises = writePremises(claim);
+  const need = claim.needs?.words;
+  const isGiven = isOfAlgorithm && need === oneLeaderPerEpoch().needs!.words;
+  if (need === undefined || isGiven) return premises;
+  return `${premises} A check says *not tested* unless this precondition is met: ${escapeText(need)}.`;
 }
 
 /** The sections about a claim. A function makes a new claim each time, which is known by its name and formula. */

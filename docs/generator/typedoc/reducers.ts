@@ -12,11 +12,11 @@ import {
   ReflectionKind,
 } from "typedoc";
 import { type Algorithm, registry } from "../../../model/catalogue/registry.ts";
-import { writeNeeds, writePremises } from "../../../model/output/pages/premises.ts";
 import { claimInWords, nameClaim } from "../../../model/output/text/claims.ts";
 import { plainName } from "../../../model/output/text/words.ts";
 import type { Ticks } from "../../../spec/vocabulary.ts";
 import { type Alternative, alternativesOf, propertiesOf } from "./alternatives.ts";
+import { writeAssumptions } from "./claims.ts";
 import { documentAt } from "./files.ts";
 import { firstParagraph, linkTo, linkToPlace, onOneLine, type Piece, parts } from "./parts.ts";
 
@@ -142,7 +142,7 @@ function claims(name: string, { model }: Algorithm, project: ProjectReflection):
             text,
             project,
           ),
-      kind === "sometimes" ? words : `${words} ${writePremises(claim)}${writeNeeds(claim)}`,
+      kind === "sometimes" ? words : `${words} ${writeAssumptions(claim, { isOfAlgorithm: true })}`,
     );
   });
   return parts(...rows);
