@@ -38,6 +38,14 @@ describe.each([...new Set(rows.map(({ algorithm }) => algorithm)), "fencing", "v
     expect(stories.filter((story) => !text.includes(story.split(/[^\w ,]/)[0]!))).toEqual([]);
   });
 
+  test("states each claim in one sentence", async () => {
+    const subject = await getSubject();
+    const statements = [subject, ...(subject.variants ?? [])].flatMap(({ claims }) =>
+      claims.map((one) => one.claim.words),
+    );
+    expect(statements.filter((words) => !/^[^.]+\.$/.test(words))).toEqual([]);
+  });
+
   test("has an argument without a circle", async () => {
     const open = new Set((await getSubject()).claims);
     for (let round = open.size; round > 0; round--) {

@@ -82,7 +82,7 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
       return known.every((a) => known.every((b) => a.epoch !== b.epoch || a.leader === b.leader));
     },
     {
-      words: "All processes that know the leader of an epoch know the same one.",
+      words: "No two processes name different leaders of the same epoch.",
       formula: "□ ∀p, q: epoch(p) = epoch(q) ∧ leader(p) ≠ ⊥ ≠ leader(q) ⇒ leader(p) = leader(q)",
       under,
       witness: sometimes(

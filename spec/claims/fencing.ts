@@ -79,7 +79,7 @@ export function noRefusedLeaderStays(
     `process ${position + 1} does not stay a refused leader`,
     (world) => !leadsBelow(world, position, world.history),
     {
-      words: "If your data refuses the writes of this leader, it steps down, or your data accepts it later.",
+      words: "If your data refuses the writes of this leader, the leader eventually steps down or is accepted again.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ epoch(${position + 1}) < store)`,
       history: epochOfStore,
       under: typeof under === "number" ? usualPremises : under,
@@ -113,7 +113,7 @@ export function noOutdatedLeaderStays(
     `process ${position + 1} does not stay an outdated leader`,
     (world) => !leadsBelow(world, position, greatestKnown(world)),
     {
-      words: "If a process knows a later epoch than this leader, the leader steps down, or catches up.",
+      words: "If a process knows a later epoch than this leader, the leader eventually steps down or catches up.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ ∃q: epoch(${position + 1}) < epoch(q))`,
       under: typeof under === "number" ? usualPremises : under,
       needs: needEpochsAt(position),

@@ -47,7 +47,7 @@ export function followersAreOutranked(under: readonly Crisis[] = everythingBut()
     "leaders outrank followers",
     ({ processes }) => processes.every(({ process, leadership }) => (leadership.leader ?? process) >= process),
     {
-      words: "A process that follows another is outranked by it.",
+      words: "A process follows only a higher process.",
       formula: "□ ∀p: leader(p) ≠ ⊥ ⇒ leader(p) ≥ p",
       under,
       witness: aProcessFollows,

@@ -11,7 +11,7 @@ import { leads, type World } from "../world.ts";
 export const usualPremises: readonly Crisis[] = [calm, leaderCrash];
 
 /**
- * Claims that after the last fault one process leads for good (Ω, eventual leader election).
+ * Claims that after the last fault one process leads permanently (Ω, eventual leader election).
  *
  * @remarks
  * A step changes the leadership of one process only. So if there is exactly one leader in every
@@ -27,7 +27,7 @@ export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
 ): LivenessClaim<V> {
   return eventuallyAlways<V>("one leads for good", oneLeads, {
     ...titled("one leads for good", "eventually one leader stays"),
-    words: "Some time after the last fault, exactly one process leads for good.",
+    words: "Some time after the last fault, exactly one process leads permanently.",
     formula: "◇□ |{p: leader(p) = p}| = 1",
     under,
     relativeEpochs: true,
@@ -35,7 +35,7 @@ export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
 }
 
 /**
- * Claims that there is exactly one leader again and again, whatever happened before.
+ * Claims that there is exactly one leader infinitely often, whatever happened before.
  *
  * @remarks
  * The number of faults is limited, so every run has a last fault. Use this claim if a protocol has
@@ -48,7 +48,7 @@ export function oneLeadsAgainAndAgain<V extends Vocabulary = Vocabulary>(
 ): LivenessClaim<V> {
   return alwaysEventually<V>("one leads again and again", oneLeads, {
     ...titled("one leads again and again", "there is one leader infinitely often"),
-    words: "After the last fault, exactly one process leads again and again.",
+    words: "After the last fault, there is exactly one leader infinitely often.",
     formula: "□◇ |{p: leader(p) = p}| = 1",
     under,
     relativeEpochs: true,
@@ -65,7 +65,7 @@ export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(
 ): LivenessClaim<V> {
   return recoverable<V>("one can lead again", oneLeads, {
     ...titled("one can lead again", "one leader is always reachable"),
-    words: "From every reachable state, a state in which exactly one process leads can still be reached.",
+    words: "A state with exactly one leader is reachable from every reachable state.",
     formula: "AG EF |{p: leader(p) = p}| = 1",
     under,
     relativeEpochs: true,

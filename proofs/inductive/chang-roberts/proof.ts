@@ -84,19 +84,19 @@ export const changRoberts: Specification = {
     },
     {
       name: "the highest is elected",
-      words: "Nobody is elected but the highest process.",
+      words: "Only the highest process is elected.",
       formula: forall([process], (p) => implies(leads(p), isHighest(p))),
       proves: "the highest is elected",
     },
     {
       name: "followers agree",
-      words: "Nobody is taken for the leader but the highest process.",
+      words: "Only the highest process is named as the leader.",
       formula: forall([process, process], (p, l) => implies(follows(p, l), isHighest(l))),
       proves: "followers agree",
     },
     {
       name: "news is true",
-      words: "Nobody is announced but the highest process.",
+      words: "Only the highest process is announced.",
       formula: forall([process, process], (p, l) => implies(announced(l, p), isHighest(l))),
     },
     {
@@ -106,7 +106,7 @@ export const changRoberts: Specification = {
     },
     {
       name: "one id comes home",
-      words: "No id comes home but that of the highest process.",
+      words: "Only the id of the highest process returns to its sender.",
       formula: forall([process], (p) => implies(sent(p, p), isHighest(p))),
     },
     {

@@ -82,14 +82,15 @@ export const garciaMolina: Specification = {
     },
     {
       name: "leaders have asked all",
-      words: "A leader has found down all that outrank it, and has halted all others.",
+      words: "A leader has detected every higher process as down and has halted all others.",
       formula: forall([process, process], (p, q) =>
         implies(leads(p), and(implies(isLower(p, q), foundDown(p, q)), implies(isLower(q, p), halted(p, q)))),
       ),
     },
     {
       name: "nobody is down and halts",
-      words: "If a process was found down by one that it has halted, one of them was wrong about the other.",
+      words:
+        "If a process was detected as down by a process that it has halted, one of them was wrong about the other.",
       formula: forall([process, process], (p, q) =>
         implies(foundDown(p, q), halted(q, p), or(wasWrong(p, q), wasWrong(q, p))),
       ),

@@ -133,12 +133,13 @@ export const leaseInTime: Specification = {
     },
     {
       name: "leaders hold the lease",
-      words: "Who leads holds the lease, and stops before that runs out.",
+      words: "A leader holds the lease and stops leading before the lease expires.",
       formula: forall([process, tick], (p, k) => implies(leads(p, k), isCovered(p, k))),
     },
     {
       name: "answers are promises",
-      words: "Who was answered holds the lease, which runs longer than what it has asked for.",
+      words:
+        "A process whose renewal was answered holds the lease, and the lease outlasts the tenure that it asked for.",
       formula: forall([process, tick], (p, k) => implies(answered(p), asks(p, k), isCovered(p, k))),
     },
     {

@@ -162,7 +162,7 @@ export const raftLog: Specification = {
   invariants: [
     {
       name: "leaders have what is committed",
-      words: "What counts as committed in a term is in the log of every leader of a later term.",
+      words: "An entry that counts as committed in a term is in the log of every leader of a later term.",
       formula: forall([entry, entry, term, process, term], (x, y, t, p, u) =>
         implies(backs(x, y, t), isEarlier(t, u), leads(p, u), not(past(p, u)), has(p, y)),
       ),
@@ -189,7 +189,7 @@ export const raftLog: Specification = {
     },
     {
       name: "logs match",
-      words: "A log with an entry has all that the leader of its term had up to there.",
+      words: "A log that has an entry also has all earlier entries of the leader that wrote it.",
       formula: and(
         forall([process], (p) => matches((x) => has(p, x))),
         forall([term], (u) => matches((x) => held(u, x))),
@@ -217,7 +217,8 @@ export const raftLog: Specification = {
     },
     {
       name: "open entries are kept",
-      words: "Who confirmed an open entry has it, and in later terms voted only for others that said they reach it.",
+      words:
+        "An entry is open if a quorum has confirmed it in its term or still can. A process that confirmed an open entry still has it. In later terms, it has voted for another process only if that candidate reported a log that reaches the entry.",
       formula: ifOpen((x, t) =>
         forall([process, term, process], (p, u, c) =>
           implies(

@@ -120,12 +120,13 @@ export const raft: Specification = {
     },
     {
       name: "terms are left in order",
-      words: "Who has left a term has left every earlier one.",
+      words: "Terms are monotonic: a process that has left a term has also left every earlier term.",
       formula: forall([process, term, term], (p, t, u) => implies(past(p, t), isEarlier(u, t), past(p, u))),
     },
     {
       name: "the disk knows the vote",
-      words: "A vote was granted in a term that is over for the voter, or in its own term, and is on its disk.",
+      words:
+        "If a process has voted in a term, it has either left that term or is still in it and has the vote on its disk.",
       formula: forall([process, term, process], (p, t, c) =>
         implies(granted(p, t, c), or(past(p, t), and(isInTerm(p, t), votedFor(p, c)))),
       ),
@@ -142,7 +143,7 @@ export const raft: Specification = {
     },
     {
       name: "electors voted for the leader",
-      words: "Every member of the quorum that elected in a term voted for its leader, and there is one.",
+      words: "A term in which a quorum has elected has a leader, and every member of that quorum voted for it.",
       formula: forall([term, quorum], (t, A) =>
         implies(
           elected(t, A),

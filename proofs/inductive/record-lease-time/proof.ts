@@ -145,7 +145,7 @@ export const recordLeaseInTime: Specification = {
     },
     {
       name: "watchers wait longer",
-      words: "Who watches the record in the store waits longer than any process may lead.",
+      words: "A process that watches the record in the store waits longer than any process may lead.",
       formula: forall([process, process, record, tick], (p, q, x, k) =>
         implies(mayLead(p, k), stored(x), watches(q, x), waits(q, k)),
       ),

@@ -134,7 +134,7 @@ export const synod: Specification = {
     },
     {
       name: "only proposals are accepted",
-      words: "Nobody accepts anything in a ballot in which nothing was proposed.",
+      words: "No process accepts a value in a ballot without a proposal.",
       formula: forall([process, ballot], (p, b) =>
         implies(
           accepted(p, b),
@@ -144,7 +144,7 @@ export const synod: Specification = {
     },
     {
       name: "a quorum chooses",
-      words: "What is chosen was proposed in a ballot, and a quorum accepted it.",
+      words: "A chosen value was proposed in a ballot, and a quorum accepted it.",
       formula: forall([ballot, value], (b, v) =>
         implies(
           chosen(b, v),
@@ -157,7 +157,7 @@ export const synod: Specification = {
     },
     {
       name: "promises are kept",
-      words: "Who has promised a ballot accepts nothing in an earlier one.",
+      words: "A process that has promised a ballot accepts nothing in an earlier ballot.",
       formula: forall([process, ballot, ballot], (p, b, c) => implies(promised(p, b), isEarlier(c, b), left(p, c))),
     },
     {

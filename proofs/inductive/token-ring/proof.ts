@@ -88,7 +88,7 @@ export const tokenRing: Specification = {
     },
     {
       name: "leaders had the token",
-      words: "Who leads was given the token, or has made it and given it to nobody.",
+      words: "A leader either received the token or made it and gave it to no other process.",
       formula: forall([process, process, generation], (p, q, g) =>
         implies(leads(p, g), makes(q, g), and(knows(q, g), or(given(g, p), equal(p, q)))),
       ),

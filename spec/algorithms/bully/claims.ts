@@ -26,8 +26,7 @@ export const theFollowedLead: StateClaim<Bully> = always<Bully>(
     }),
   {
     ...titled("the followed lead", "followers have a real leader"),
-    words:
-      "A process that is followed leads, unless it is down. With at most one leader, all who follow a process that is up follow the same.",
+    words: "If a process follows another process that is up, that other process really leads.",
     formula: "□ ∀p, q: leader(p) = q ∧ up(q) ⇒ leader(q) = q",
     under: whereSilenceMeansDeath,
     witness: aProcessFollows,
@@ -44,7 +43,7 @@ export const nobodyReturnsAsTheLeader: StepClaim<Bully> = everyStep<Bully>(
     before.status === "up" || !leads(after) || after.cluster.processes.every((process) => process <= after.process),
   {
     ...titled("nobody returns as the leader", "only the highest returns as the leader"),
-    words: "A process that starts or comes back leads at once only if no process in the cluster outranks it.",
+    words: "A process that starts or restarts leads at once only if no process in the cluster outranks it.",
     formula: "□[step] ∀p: ¬up(p) ∧ leader′(p) = p ⇒ p = max(P)",
     under: everythingBut(),
     needs: aProcessReturns,

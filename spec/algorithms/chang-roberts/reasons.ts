@@ -9,7 +9,7 @@ export const changRobertsReasons: Reasons = {
   claims: {
     "at most one leads": "Only “the highest is elected”, and ids are distinct.",
     "the highest is elected":
-      "A process is elected only when its own id returns, after every other process has forwarded it. The highest candidate never sees a higher id, so it never loses, and drops all lower ones. That is also true after a restart, so no fault lets a lower id pass.",
+      "A process is elected only when its own id returns, after every other process has forwarded it. The highest candidate never sees a higher id, so it never loses and drops all lower ones. That is also true after a restart, so no fault lets a lower id pass.",
     "the others have lost":
       "The id of the elected process has passed every other process. A candidate forwards an id only in the step in which it loses. Only a restart makes it a candidate again.",
     "followers agree":
@@ -17,7 +17,7 @@ export const changRobertsReasons: Reasons = {
   },
   steps: changRobertsSteps,
   terms: {
-    "candidate(p)": "p takes part, and has not seen a higher id",
+    "candidate(p)": "p takes part and has not seen a higher id",
     "state(p)": "candidate, lost, elected or following",
     "max(initiators)": "the highest of the processes that take part",
   },

@@ -5,7 +5,7 @@ import type { ChangRoberts } from "./vocabulary.ts";
 export const changRobertsSteps: Steps = anySteps<ChangRoberts>({
   "A process is elected only when its own id returns": (call) =>
     when(becomes("elected", call), call.got?.type === "id" && call.got.id === call.self),
-  "The highest candidate never sees a higher id, so it never loses, and drops all lower ones": ({
+  "The highest candidate never sees a higher id, so it never loses and drops all lower ones": ({
     is,
     got,
     sent,

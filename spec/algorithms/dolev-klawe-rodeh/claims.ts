@@ -41,7 +41,7 @@ export const higherAndHigher: Claim<DolevKlaweRodeh> = monotone<DolevKlaweRodeh>
   ({ status, state }) => (status === "up" && state.role === "active" ? state.maximum : null),
   {
     ...titled("higher and higher", "the value of an active process never decreases"),
-    words: "The value for which an active process stands never decreases.",
+    words: "The value that an active process carries never decreases.",
     formula: "□ ∀p: active(p) ∧ active′(p) ⇒ maximum′(p) ≥ maximum(p)",
     under: everythingBut("restart", "amnesia"),
     witness: sometimes<DolevKlaweRodeh>(
@@ -52,7 +52,7 @@ export const higherAndHigher: Claim<DolevKlaweRodeh> = monotone<DolevKlaweRodeh>
         ),
       {
         ...titled("one stands for another", "a process carries the id of another"),
-        words: "An active process stands for the id of another.",
+        words: "An active process carries the id of another.",
         formula: "EF ∃p: active(p) ∧ maximum(p) ≠ p",
       },
     ),

@@ -19,8 +19,8 @@ export const dolevKlaweRodehReasons: Reasons = {
   },
   steps: dolevKlaweRodehSteps,
   terms: {
-    "active(p)": "p still stands for a value",
-    "maximum(p)": "the value for which p stands",
+    "active(p)": "p still carries a value",
+    "maximum(p)": "the value that p carries",
     "max(ring)": "the highest id of the ring; inPlay are the values that active processes have or are about to get",
   },
 };

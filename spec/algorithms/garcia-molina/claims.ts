@@ -51,7 +51,7 @@ export const coordinatorsAgree: StateClaim<GarciaMolina> = always<GarciaMolina>(
   "all have the same coordinator",
   ({ processes }) => new Set(processes.map(coordinatorOf).filter((process) => process !== null)).size <= 1,
   {
-    words: "Any two processes that are reorganized or work normally have the same coordinator.",
+    words: "Any two processes with the status Reorganization or Normal have the same coordinator.",
     formula: "□ ∀p, q: s(p), s(q) ∈ {Reorganization, Normal} ⇒ c(p) = c(q)",
     under: whereSilenceMeansDeath,
     witness: aProcessIsReorganized,
@@ -69,7 +69,7 @@ export const membersHaveHalted: StepClaim<GarciaMolina> = everyStep<GarciaMolina
   },
   {
     ...titled("members have halted", "a member was halted by its coordinator"),
-    words: "A process that gets another one as its coordinator was halted by that one last.",
+    words: "A process accepts another as its coordinator only if that process was the last to halt it.",
     formula: "□[step] ∀p: c′(p) = q ∉ {p, c(p)} ⇒ h(p) = q",
     under: everythingBut(),
     witness: aProcessIsReorganized,
@@ -82,7 +82,7 @@ export const nobodyReturnsAsTheCoordinator: StepClaim<GarciaMolina> = everyStep<
   "nobody returns as the leader",
   (before, after) => before.status === "up" || !leads(after) || after.cluster.processes.length === 1,
   {
-    words: "A process that starts or comes back does not lead before it has called the others.",
+    words: "A process that starts or restarts does not lead before it has contacted the others.",
     formula: "□[step] ∀p: ¬up(p) ⇒ leader′(p) ≠ p",
     under: everythingBut(),
     needs: aProcessReturns,

@@ -26,8 +26,7 @@ export const groupsAgree: Claim<Invitation> = followersAgree(everythingBut());
 export const groupsNeverGoBack: Claim<Invitation> = {
   ...epochsNeverGoBack<Invitation>(({ counter }) => counter),
   ...titled("epochs never go back", "own groups are numbered upwards"),
-  words:
-    "The count of the groups that a process has formed never decreases, not even after a crash. This says nothing about the group that it belongs to.",
+  words: "A process's count of the groups that it has formed never decreases, not even after a crash.",
   formula: "□ ∀p: counter′(p) ≥ counter(p)",
   relativeEpochs: true,
 };
@@ -46,7 +45,7 @@ export const membersAreKnown: StateClaim<Invitation> = always<Invitation>(
     }),
   {
     ...titled("members are known", "a coordinator knows its members"),
-    words: "A coordinator knows everybody who belongs to its group.",
+    words: "A coordinator knows every member of its group.",
     formula: "□ ∀p, q, g: member(p, q, g) ∧ coordinates(q, g) ⇒ p ∈ Up(q)",
     under: everythingBut("amnesia", "lost write"),
     witness: aGroupHasMembers,

@@ -39,7 +39,7 @@ export function somebodyStaysInTheRunning(under: readonly Crisis[]): Claim<ItaiR
     "somebody stays in the running",
     ({ processes }) => processes.some(isInTheRunning) || processes.some(leads),
     {
-      words: "There is always a process that draws, is active, or is elected.",
+      words: "At least one process is always drawing an identity, active or elected.",
       formula: "□ ∃p: drawing(p) ∨ active(p) ∨ elected(p)",
       under,
       witness: oneIsPassive,
@@ -56,7 +56,7 @@ export function theElectedIsTheLast(under: readonly Crisis[]): Claim<ItaiRodeh> 
     ({ processes }) => !processes.some(leads) || !processes.some(isInTheRunning),
     {
       ...titled("the elected is the last", "no candidate remains after an election"),
-      words: "If a process is elected, no other process draws or is active.",
+      words: "If a process is elected, no other process is drawing an identity or is active.",
       formula: "□ ∀p, q: elected(p) ⇒ ¬drawing(q) ∧ ¬active(q)",
       under,
       witness: somebodyLeads,

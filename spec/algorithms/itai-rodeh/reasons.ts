@@ -19,7 +19,7 @@ export const itaiRodehReasons: Reasons = {
   steps: itaiRodehSteps,
   terms: {
     "drawing(p)": "p has not yet drawn its identity for this round",
-    "active(p)": "p has drawn, and has met no higher identity",
+    "active(p)": "p has drawn and has met no higher identity",
     "passive(p)": "p has met a higher identity, and only forwards",
     "unique(m)": "the identity in message m has met no equal one",
   },

@@ -33,7 +33,7 @@ export const leadersWereGranted: StateClaim<Lease> = always<Lease>(
   },
   {
     ...titled("leaders were granted", "no leader is ahead of the grantor"),
-    words: "Nobody leads in an epoch later than the grantor's latest.",
+    words: "No process leads in an epoch later than the grantor's latest.",
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(grantor)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
@@ -51,7 +51,7 @@ export const grantsAreNumberedUpwards: StepClaim<Lease> = monotone<Lease>(
     formula: "□ epoch′(grantor) ≥ epoch(grantor)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
-    source: "Chubby (Burrows, 2006), section 2.4: sequencers, so that whoever is written to can refuse a former holder",
+    source: "Chubby (Burrows, 2006), section 2.4: sequencers, so that a server can refuse a former holder",
     relativeEpochs: true,
     saturation: 2,
   },

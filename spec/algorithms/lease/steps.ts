@@ -3,7 +3,7 @@ import type { Lease } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */
 export const leaseSteps: Steps = anySteps<Lease>({
-  "The grantor gives each grant the next epoch, and sends it to one process": (call) =>
+  "The grantor gives each grant the next epoch and sends it to one process": (call) =>
     when(
       call.got?.type === "ask" && sends(call, "granted"),
       call.is.epoch === call.was.epoch + 1 && isEqual(call.to, [call.from]),

@@ -35,7 +35,7 @@ export const omniPaxosFollowersAgree: Claim<OmniPaxos> = followersAgree(everythi
 /** Claims that a process never follows a lower ballot than before. */
 export const ballotsNeverGoBack: Claim<OmniPaxos> = {
   ...epochsNeverGoBack<OmniPaxos>(({ ballot }) => ballot),
-  words: "The own ballot of a process never decreases, not even after a crash.",
+  words: "The ballot of a process never decreases, not even after a crash.",
   formula: "□ ∀p: ballot′(p) ≥ ballot(p)",
   relativeEpochs: true,
   // Each process begins with a ballot of its own, so different ballots show nothing.
@@ -84,7 +84,7 @@ export const candidatesAreConnected: StepClaim<OmniPaxos> = everyStep<OmniPaxos>
   },
   {
     words:
-      "A process that stands for election in a new ballot heard from a majority, and nobody in it knew of a leader.",
+      "A process becomes a candidate in a new ballot only after it has heard from a majority in which no process knew of a leader.",
     formula:
       "□[step] ∀p: role′(p) = candidate ∧ ballot′(p) > ballot(p) ⇒ |heard(p) ∪ {p}| > n / 2 ∧ ∀q ∈ heard(p): ¬happy(q)",
     under: everythingBut(),
@@ -138,7 +138,7 @@ export const nobodyIsDeposed: StepClaim<OmniPaxos> = everyStep<OmniPaxos>(
   "nobody is deposed",
   (before, after) => !leads(before) || leads(after),
   {
-    words: "A leader keeps leading. Even its own crash counts as a violation.",
+    words: "A leader never stops leading, not even by a crash.",
     formula: "□[step] ∀p: leader(p) = p ⇒ leader′(p) = p",
     under: [calm, reorderedMessages, missingLink],
     witness: somebodyLeads,

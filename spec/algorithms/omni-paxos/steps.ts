@@ -4,7 +4,7 @@ import type { OmniPaxos } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */
 export const omniPaxosSteps: Steps = anySteps<OmniPaxos>({
-  "`judge` takes the highest of its own ballot and those of the candidates that it hears, or a still higher one to stand in":
+  "`judge` takes the highest of its own ballot and those of the candidates that it hears, or a still higher one of its own":
     (call) => when(call.timer === "round", stands(call) || call.is.ballot === findHighest(call)),
   "No other step changes the ballot": ({ was, is, timer }) => when(timer !== "round", is.ballot === was.ballot),
   "it is on the disk": { onDisk: ({ ballot }) => ballot },

@@ -25,7 +25,7 @@ export const paxosEpochsNeverGoBack: Claim<Paxos> = {
 };
 
 /**
- * Claims that at most one process leads, if heartbeats arrive before the timer `silence` runs out.
+ * Claims that at most one process leads, if heartbeats arrive before the timer `silence` fires.
  *
  * @remarks
  * Paxos only guarantees one leader per epoch. A leader that has been replaced may not know it yet,

@@ -29,7 +29,7 @@ export const paxosSteps: Steps = anySteps<Paxos>({
   "A message of an earlier epoch changes no state": ({ was, is, got }) =>
     when(got !== null && got.epoch < was.epoch, isEqual(was, is)),
   "The epoch is on the disk": { onDisk: ({ epoch }) => epoch },
-  "The leader repeats its election every tick": (call) =>
+  "The leader announces itself at every tick": (call) =>
     when(call.timer === "heartbeat", call.set["heartbeat"] === 1 && call.sent.length === call.processes.length - 1),
   "at least three ticks of silence": ({ set }) => when("silence" in set, set["silence"]! >= 3),
   "the next epoch begins only after the leader has crashed": (call) =>

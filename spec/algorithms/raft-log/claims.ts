@@ -20,7 +20,7 @@ import type { Log, RaftLog } from "./vocabulary.ts";
 const somethingIsCommitted: StateClaim<RaftLog> = sometimes<RaftLog>(
   "something is committed",
   (world) => world.processes.some(({ state }) => state !== undefined && state.commitIndex > 0),
-  { words: "A process knows an entry to be committed.", formula: "EF ∃p: commitIndex(p) > 0", relativeEpochs: true },
+  { words: "A process knows that an entry is committed.", formula: "EF ∃p: commitIndex(p) > 0", relativeEpochs: true },
 );
 
 /** Election Safety: at most one leader can be elected in a given term. */
@@ -93,7 +93,7 @@ export const logLeadersWereElected: StateClaim<RaftLog> = always<RaftLog>(
     }),
   {
     words:
-      "A leader has the votes of a majority of the configuration that was in its log when it stood for election. A process that is in a later term by now counts as a vote. A leader whose snapshot reaches its own term is not checked, since that configuration may be gone.",
+      "A majority of the configuration in which a leader was elected has voted for it or is in a later term by now, unless the leader's snapshot reaches its own term.",
     formula:
       "□ ∀p: leader(p) = p ⇒ decides({q: votedFor(q) = p ∧ term(q) = term(p) ∨ term(q) > term(p)}, configuration of log(p) before term(p))",
     under: whileDisksKeep(),

@@ -34,7 +34,7 @@ export const commitsBeforeItChanges: StepClaim<RaftLog> = everyStep<RaftLog>(
   },
   {
     words:
-      "If membership changes by a single process at a time, a leader that appends a configuration knows that an entry of its own term is committed. A joint change does not need this.",
+      "With single-server membership changes, a leader appends a configuration only after it has committed an entry of its own term.",
     formula:
       "□[step] ∀p: leader(p) = p ∧ configuration′(p) ≠ configuration(p) ⇒ term(log(p)[commitIndex(p)]) = term(p)",
     under: everythingBut(),
@@ -57,7 +57,7 @@ export const changesOverlap: StepClaim<RaftLog> = everyStep<RaftLog>(
   {
     ...titled("majorities meet across a change", "old and new quorums overlap"),
     words:
-      "Every group that can decide in a configuration which a leader appends shares a process with every group that can decide in the one before.",
+      "Every quorum of a configuration that a leader appends overlaps with every quorum of the previous configuration.",
     formula:
       "□[step] ∀p, A, B: leader(p) = p ∧ decides(A, configuration(p)) ∧ decides(B, configuration′(p)) ⇒ A ∩ B ≠ ∅",
     under: everythingBut(),
@@ -85,7 +85,7 @@ export const newVotersHaveCaughtUp: StepClaim<RaftLog> = everyStep<RaftLog>(
   },
   {
     words:
-      "A leader that appends a configuration with new voters has brought them everything that it had when their last round began.",
+      "A leader adds new voters only after they have every entry that it had when their last catch-up round began.",
     formula:
       "□[step] ∀p, q: leader(p) = p ∧ q ∈ configuration′(p) ∖ configuration(p) ⇒ |log(q)| ≥ upTo(p) ∨ term(q) > term(p)",
     under: everythingBut("amnesia", "lost write"),

@@ -9,8 +9,8 @@ export const raftLogSteps: Steps = anySteps<RaftLog>({
   "A process votes once per term": (call) => (voteStays(call) === false ? false : votesOnce(call)),
   "Only a leader sends these": (call) =>
     when(sends(call, "AppendEntries", "InstallSnapshot"), call.is.role === "leader" || call.was.role === "leader"),
-  "The term changes only when a process stands for election, which adds one, or receives a higher term": termRises,
-  "It makes a leader only if the voters decide in the latest configuration of the candidate's log": (call) =>
+  "The term changes only when a process starts an election, which adds one, or receives a higher term": termRises,
+  "It makes a leader only if these voters are a quorum of the latest configuration of the candidate's log": (call) =>
     when(becomes("leader", call), decide(votersOf(call.was.log), listVoters(call))),
   "Entries are removed only by the receiver of `AppendEntries` or `InstallSnapshot`": ({ was, is, got }) =>
     when(got?.type !== "AppendEntries" && got?.type !== "InstallSnapshot", keeps(was.log, is.log)),
@@ -32,7 +32,7 @@ export const raftLogSteps: Steps = anySteps<RaftLog>({
       ? when(grants(call), (got.lastLogTerm - end.term || got.lastLogIndex - end.index) >= 0)
       : null;
   },
-  "A follower takes a position for committed only if the leader says so, and only as far as its log is known to match the leader's":
+  "A follower commits a position only if the leader says so, and only as far as its log is known to match the leader's":
     ({ was, is, got }) =>
       when(
         was.role === "follower" && is.role === "follower" && is.commitIndex > was.commitIndex,

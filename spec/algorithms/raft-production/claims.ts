@@ -46,7 +46,7 @@ export const electedByVoters: StepClaim<RaftProduction> = everyStep<RaftProducti
   },
   {
     words:
-      "A process that becomes the leader of a term has the votes of a majority of the voters in this term, and their logs were no more up to date than its own when they voted. Learners do not count.",
+      "A new leader has votes in its term from a majority of the voters (not counting learners), and none of them had a more up-to-date log when it voted.",
     formula:
       "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ |{q ∈ Voters: voted(q, term′(p), p) ∧ log(q) when it voted ≤ log′(p)}| > |Voters| / 2",
     under: everythingBut(),
@@ -76,7 +76,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
     processes.every((view) => (view.state?.term ?? 0) <= Math.max(history, ...logTerms(view))),
   {
     words:
-      "No process is in a later term than the last one in which a process has stood for election or started: pre-votes never begin a term.",
+      "A pre-vote never begins a term: no process gets beyond the latest term in which a process was a candidate or started up.",
     formula: "□ ∀p: term(p) ≤ max {t: ∃q: stood(q, t)}",
     under: everythingBut(),
     history: begun,
@@ -98,7 +98,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
   },
 );
 
-/** Claims that with pre-votes a process begins a term only if it could win it, unless a leader told it to stand. */
+/** Claims that with pre-votes a process begins a term only if it could win it, except in a transfer. */
 export const noTermWithoutPreVotes: StepClaim<RaftProduction> = everyStep<RaftProduction>(
   "no term without pre-votes",
   (before, after) => {
@@ -135,7 +135,7 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
   {
     ...titled("who heard from a leader votes for nobody else", "a process that hears a leader votes for no rival"),
     words:
-      "If the quorum is checked and leadership is not transferred, a process that heard from a leader within the minimum election timeout votes for that leader, for itself or not at all.",
+      "If the quorum check is on and leadership is not transferred, a process that heard from a leader within the minimum election timeout votes only for that leader or for itself.",
     formula: "□[step] ∀p: heard(p) ∧ votedFor′(p) ≠ votedFor(p) ⇒ votedFor′(p) ∈ {⊥, p, leader(p)}",
     under: everythingBut(),
     needs: options({ checkQuorum: true, transfer: false }),
@@ -144,7 +144,7 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
       ({ processes }) =>
         processes.some(({ state }) => state?.role === "follower" && state.heard && state.leader !== null),
       {
-        words: "A process heard from a leader lately.",
+        words: "A process has recently heard from a leader.",
         formula: "EF ∃p: heard(p)",
         needs: options({ checkQuorum: true }),
       },
@@ -167,7 +167,7 @@ export const learnersNeverLead: StateClaim<RaftProduction> = never<RaftProductio
     }),
   {
     ...titled("a learner votes or leads, or a witness leads", "learners never vote or lead, and witnesses never lead"),
-    words: "A learner never votes, stands or leads, and a witness never stands or leads.",
+    words: "A learner never votes, and neither a learner nor a witness ever becomes a candidate or a leader.",
     formula: "□ ∀p: (p ∈ Learners ⇒ votedFor(p) = ⊥ ∧ role(p) = follower) ∧ (p ∈ Witnesses ⇒ role(p) = follower)",
     under: everythingBut(),
     needs: {
@@ -200,7 +200,7 @@ export const leaseReadsAreFresh: StateClaim<RaftProduction> = always<RaftProduct
   ({ processes, history }) => processes.every((view) => !holdsLease(view) || view.state?.term === history),
   {
     words:
-      "As long as a leader holds its lease, no process has led a later term, so the leader has missed nothing. This requires clocks of the same speed, and less than two ticks for a message and its answer.",
+      "While a leader holds its lease, no later term has had a leader, provided that clocks run at the same speed and a round trip takes less than two ticks.",
     formula: "□ ∀p: lease(p) = held ⇒ ∄q, t > term(p): led(q, t)",
     under: everythingBut("asynchrony", "pause", "fast clock", "amnesia", "lost write"),
     history: latestLed,
@@ -242,7 +242,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
   {
     ...titled("whom a majority hears is not deposed", "a leader that a majority hears is not deposed"),
     words:
-      "If pre-votes and the quorum check are on, and there are no leases and no requests, a leader keeps leading as long as a majority of the voters has heard from it within the minimum election timeout.",
+      "With pre-votes and the quorum check, and without leases or requests, a leader is never deposed while a majority of the voters has heard from it within the minimum election timeout.",
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: heard(q) ∧ leader(q) = p} ∪ {p}| > |Voters| / 2 ⇒ leader′(p) = p",
     under: [calm, leaderCrash, lostMessage, duplicatedMessage, reorderedMessages],
     needs: options({ preVote: true, checkQuorum: true, leaderLease: false }),

@@ -19,7 +19,7 @@ export const leadersAreNotRefused: StateClaim<RaftProduction> = never<RaftProduc
   (world) => refusals(world).some(({ asking, refusing }) => refusing.leader === asking.process),
   {
     words:
-      "No process refuses its pre-vote to the leader that it follows and has just heard in the same term, if the leader's log is at least as up to date as its own.",
+      "A follower never refuses a pre-vote to the leader that it has just heard in the same term, provided that the leader's log is at least as up to date as its own.",
     formula: "□¬ ∃p, q: refused(q, p) ∧ leader(q) = p ∧ log(q) ≤ log(p)",
     under: everythingBut("reordering", "asynchrony"),
     witness: sometimes<RaftProduction>("somebody is refused a pre-vote", (world) => world.processes.some(isRefused), {

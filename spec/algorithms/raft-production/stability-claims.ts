@@ -44,7 +44,7 @@ export const aLeaderStays: LivenessClaim<RaftProduction> = eventuallyAlways<Raft
   somebodyIsFollowed,
   {
     ...titled("a leader that a majority follows comes to stay", "eventually a leader with a majority stays"),
-    words: "From some moment on, there is always a leader that a majority follows.",
+    words: "Eventually there is always a leader that a majority follows.",
     formula: `◇□ ${followed}`,
     under: [],
     source,
@@ -58,8 +58,7 @@ export const aLeaderStaysWhateverIsDrawn: LivenessClaim<RaftProduction> = eventu
   somebodyIsFollowed,
   {
     ...titled("a leader comes to stay, whatever is drawn", "eventually a leader stays, for any timeouts"),
-    words:
-      "From some moment on, there is always a leader that a majority follows, whichever durations the timers draw.",
+    words: "Eventually there is always a leader that a majority follows, for any choice of timeouts.",
     formula: `◇□ ${followed}`,
     under: [],
     fairness: { durations: "none" },
@@ -73,7 +72,7 @@ export const noLeaderStays: LivenessClaim<RaftProduction> = alwaysEventually<Raf
   "no leader stays",
   (world) => !somebodyIsFollowed(world),
   {
-    words: "Again and again there is no leader that a majority follows, whichever durations the timers draw.",
+    words: "Infinitely often there is no leader that a majority follows, for any choice of timeouts.",
     formula: `□◇ ¬${followed}`,
     under: [],
     fairness: { durations: "none" },
@@ -87,7 +86,7 @@ export const aMajorityCanFollow: LivenessClaim<RaftProduction> = recoverable<Raf
   "a majority can follow a leader again",
   somebodyIsFollowed,
   {
-    words: "From every reachable state, a state in which a majority follows a leader can still be reached.",
+    words: "A state in which a majority follows a leader is reachable from every reachable state.",
     formula: `AG EF ${followed}`,
     under: [],
     source,

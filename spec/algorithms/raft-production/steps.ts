@@ -19,7 +19,7 @@ export const raftProductionSteps: Steps = anySteps<RaftProduction>({
     got?.type === "RequestPreVoteResponse" && is.role === "candidate"
       ? isEqual(is.votes, was.role === "candidate" ? was.votes : [self])
       : null,
-  "The term changes only when a process stands for election, which adds one, or receives a higher term": termRises,
+  "The term changes only when a process starts an election, which adds one, or receives a higher term": termRises,
   "A leader that steps down keeps its term": ({ was, is, got }) =>
     when(was.role === "leader" && is.role !== "leader" && got === null, is.term === was.term),
   "`vote` grants a request only if `votedFor` is empty or already names this candidate": votesOnce,

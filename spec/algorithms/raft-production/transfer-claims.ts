@@ -23,7 +23,7 @@ const aTransferSucceeds: StateClaim<RaftProduction> = sometimes<RaftProduction>(
     return processes.some((view) => leads(view) && told.includes(view.process));
   },
   {
-    words: "A process that was told to stand for election leads, and the old leader does not know it yet.",
+    words: "The target of a transfer leads, and the old leader does not know it yet.",
     formula: "EF ∃p, q: transferee(p) = q ∧ leader(q) = q",
     relativeEpochs: true,
   },
@@ -42,8 +42,7 @@ export const transfersEnd: LivenessClaim<RaftProduction> = leadsTo<RaftProductio
   isUnderWay,
   (world) => !isUnderWay(world) && world.processes.some((view) => leaderIn(view) !== undefined),
   {
-    words:
-      "If a leader waits for another process to take over, there is a leader later, and none that waits. It is usually the other process, or the same leader, which has given up the transfer.",
+    words: "After a leader has begun a transfer, there is eventually a leader and no pending transfer.",
     formula: "(∃p: transferee(p) ≠ ⊥) ⇝ (∃p: leader(p) = p) ∧ (∀p: transferee(p) = ⊥)",
     under: [calm, leaderCrash, lostMessage],
     witness: aTransferSucceeds,
@@ -65,13 +64,13 @@ export const transfersAreGivenUpCleanly: StepClaim<RaftProduction> = everyStep<R
   },
   {
     words:
-      "A leader that gives up a transfer and still leads is in the same term, waits for no process and holds no lease, because its message to the other process may be late.",
+      "A leader that aborts a transfer and still leads is in the same term, has no pending transfer and holds no lease.",
     formula:
       "□[step] ∀p: leader(p) = leader′(p) = p ∧ ⊥ ≠ transferee(p) ≠ transferee′(p) ⇒ term′(p) = term(p) ∧ transferee′(p) = ⊥ ∧ lease′(p) ≠ held",
     under: everythingBut(),
     witness: sometimes<RaftProduction>("a leader waits to be relieved", isUnderWay, {
       ...titled("a leader waits to be relieved", "a leader begins a transfer"),
-      words: "A leader has told another process to stand for election.",
+      words: "A leader has told another process to start an election.",
       formula: "EF ∃p: transferee(p) ≠ ⊥",
     }),
     source,

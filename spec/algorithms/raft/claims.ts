@@ -67,8 +67,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     return isQuorum(after.cluster.processes, votersOf(after, notAhead));
   },
   {
-    words:
-      "The log of a process that becomes the leader is at least as up to date as those of a majority were when they voted.",
+    words: "The log of a new leader is at least as up to date as the logs of a majority were when they voted for it.",
     formula:
       "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ |{q: voted(q, term′(p), p) ∧ log(q) when it voted ≤ log′(p)}| > n / 2",
     under: everythingBut(),
@@ -87,7 +86,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
 );
 
 /**
- * Claims that at most one process leads, if heartbeats arrive before election timers run out and
+ * Claims that at most one process leads, if heartbeats arrive before election timers fire and
  * all logs are equal.
  *
  * @remarks
@@ -103,8 +102,7 @@ export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
     world.faults.requests > 0 ||
     !logsEndAlike(world.processes[0]!.cluster),
   {
-    words:
-      "If all logs are equally up to date from the beginning, and no host reports a change of its log, at most one process leads at any time.",
+    words: "At most one process leads at any time, provided that all logs start equally up to date and never change.",
     formula: "(∀p, q: log₀(p) = log₀(q)) ⇒ □ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
     under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
     needs: { words: "logs that are equally up to date", isMet: logsEndAlike },

@@ -29,7 +29,7 @@ export const raftSteps: Steps = anySteps<Raft>({
       call.is.role === "leader" && (call.was.role !== "leader" || call.timer === "heartbeat"),
       call.set["heartbeat"] === 1 && call.sent.length === call.processes.length - 1,
     ),
-  "a follower stands for election only after three or four ticks without one": ({ was, is, got, set, timer }) =>
+  "a follower becomes a candidate only after three or four ticks without one": ({ was, is, got, set, timer }) =>
     got?.type === "AppendEntries" && got.term >= was.term
       ? set["election"] === 3
       : when(is.term > was.term && got === null, timer === "election"),

@@ -25,7 +25,7 @@ export const leadersWereWritten: StateClaim<RecordLease> = always<RecordLease>(
   },
   {
     ...titled("leaders were written", "no leader is ahead of the record"),
-    words: "Nobody leads in an epoch later than that of the record.",
+    words: "No process leads in an epoch later than that of the record.",
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(record)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,

@@ -4,7 +4,7 @@ import { recordLeaseSteps } from "./steps.ts";
 /** Why the claims about the lease over a record hold. */
 export const recordLeaseReasons: Reasons = {
   argument: [
-    "In the model, process 1 is the store, and the other processes are candidates. The store keeps one record, and accepts a write only if the record has not changed since the writer read it. So of all candidates that read the same record, one takes the next epoch: there is “one leader per epoch” whatever the clocks do. That “at most one leads” at a time is a race between two timers: the leader's own, called its tenure, starts no later and is shorter than the lease for which any other candidate waits. A paused leader loses this race without noticing. So each leader must write its epoch to your data before its first read, and your data must refuse every write of a lower epoch.",
+    "In the model, process 1 is the store, and the other processes are candidates. The store keeps one record and accepts a write only if the record has not changed since the writer read it. So of all candidates that read the same record, one takes the next epoch: there is “one leader per epoch” whatever the clocks do. The claim “at most one leads” depends on a race between two timers: the leader's own, called its tenure, starts no later and is shorter than the lease for which any other candidate waits. A paused leader loses this race without noticing. So each leader must write its epoch to your data before its first read, and your data must refuse every write of a lower epoch.",
   ],
   claims: {
     "one leader per epoch":

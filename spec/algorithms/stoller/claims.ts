@@ -51,7 +51,7 @@ export const electionsNeverGoBack: Claim<Stoller> = {
   ...epochsNeverGoBack<Stoller>(({ held }) => held),
   ...titled("epochs never go back", "own elections are numbered upwards"),
   words:
-    "The count of a process's own elections never decreases, not even after a crash. The epoch that it follows can decrease.",
+    "A process's count of its own elections never decreases, not even after a crash, although the epoch that it follows can.",
   formula: "□ ∀p: held′(p) ≥ held(p)",
   relativeEpochs: true,
 };
@@ -69,7 +69,7 @@ export const followersFollowWinners: StateClaim<Stoller> = always<Stoller>(
       return state.election < last || (state.election === last && leader.role !== "elec2");
     }),
   {
-    words: "No process follows another one in an election that the other one has not won yet, or not begun.",
+    words: "A process follows another only in an election that the other has already finished.",
     formula: "□ ∀p: follows(p, q, e) ⇒ e < last(q) ∨ (e = last(q) ∧ role(q) ≠ elec2)",
     under: everythingBut("amnesia", "lost write"),
     witness: sometimes<Stoller>(

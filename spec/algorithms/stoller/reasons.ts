@@ -4,7 +4,7 @@ import { stollerSteps } from "./steps.ts";
 /** Why the claims about Stoller's Bully hold. */
 export const stollerReasons: Reasons = {
   argument: [
-    "Each election has a number that belongs to the process that holds it. So there is “one leader per epoch” on any network, even if a false suspicion lets two processes lead for a while. That “at most one leads” needs more: a winner halts the lower processes before it leads, and only a crashed process may be silent.",
+    "Each election has a number that belongs to the process that holds it. So there is “one leader per epoch” on any network, even if a false suspicion lets two processes lead for a while. The claim “at most one leads” needs more: a winner halts the lower processes before it leads, and only a crashed process may be silent.",
   ],
   claims: {
     "one leader per epoch":
@@ -18,7 +18,7 @@ export const stollerReasons: Reasons = {
     "leaders outrank followers":
       "The only step that makes a follower is the arrival of `Leader` from a higher process. The receiver compares the two numbers itself, so no fault can change this. It then reports the sender as its leader.",
     "epochs never go back":
-      "The measure is `held`, the count of a process's own elections, not the epoch of the leader that it follows. Only `startStage2` changes it, and adds one. It is on the disk.",
+      "The measure is `held`, the count of a process's own elections, not the epoch of the leader that it follows. Only `startStage2` changes it and adds one. It is on the disk.",
     "followers follow winners":
       "A process follows only on a `Leader` message for the election in which it was halted. The winner sends this message in the step that ends the election. Since “epochs never go back”, it never holds an election with that number again.",
   },

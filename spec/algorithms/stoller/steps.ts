@@ -32,7 +32,7 @@ export const stollerSteps: Steps = anySteps<Stoller>({
     when(got?.type === "AreYouUp", to.includes(from)),
   "The only step that makes a follower is the arrival of `Leader` from a higher process": (call) =>
     when(becomes("follower", call), call.got?.type === "Leader" && call.from > call.self),
-  "Only `startStage2` changes it, and adds one": ({ was, is }) =>
+  "Only `startStage2` changes it and adds one": ({ was, is }) =>
     when(is.held !== was.held, is.held === was.held + 1 && (is.role === "elec2" || is.role === "leader")),
   "It is on the disk": { onDisk: ({ held }) => held },
   "for the election in which it was halted": ({ was, is }) =>

@@ -74,7 +74,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
       },
       {
         ...about,
-        words: "The same synod never chooses two values, whatever its learners know.",
+        words: "A synod never chooses two different values, whether or not any process has learned them.",
         formula: "□ ∀e, b, c, v, w: chosen(e, b, v) ∧ chosen(e, c, w) ⇒ v = w",
         source: "Lamport 2001, section 2.1",
         relativeEpochs: true,
@@ -185,7 +185,7 @@ function aboutProposals<V extends WithSynod>(
       {
         ...titled("proposals obey the rule", "a proposal keeps the latest value of a quorum"),
         words:
-          "For every proposal, some quorum of phase 1 accepted nothing in a lower ballot, or accepted the same value in the highest lower ballot.",
+          "For every proposal, some phase 1 quorum has either accepted nothing in a lower ballot or accepted the same value in the highest of its lower ballots.",
         formula:
           "□ ∀e, b, v: issued(e, b, v) ⇒ ∃Q ∈ phase1: accepted(Q, e, <b) = ∅ ∨ value(max accepted(Q, e, <b)) = v",
         under: whereDisksAreKept,
@@ -269,8 +269,7 @@ function learnedStaysLearned<V extends WithSynod>(place: Place<V>): StepClaim<V>
       return now.synod.role === "learner" && now.synod.chosen.value === old.synod.chosen.value;
     },
     {
-      words:
-        "A process that has learned who is chosen in an epoch never forgets it while it stays in that epoch, and never learns anything else for this epoch.",
+      words: "A process never forgets or changes the value that it has learned while it stays in the same epoch.",
       formula: "□[step] ∀p, v: learned(p, v) ∧ epoch′(p) = epoch(p) ⇒ learned′(p, v)",
       under: whereDisksAreKept,
       witness: sometimes<V>(

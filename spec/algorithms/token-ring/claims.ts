@@ -65,7 +65,7 @@ export const oneNewestToken: Claim<TokenRing> = always<TokenRing>(
   },
   {
     ...titled("one newest token", "at most one has the newest token"),
-    words: "At most one process has taken the token of the newest generation or is about to receive it.",
+    words: "At most one process holds the token of the newest generation or is about to receive it.",
     formula: "□ ∀p, q: token(p, newest) ∧ token(q, newest) ⇒ p = q",
     under: everythingBut("amnesia", "lost write"),
     witness: sometimes<TokenRing>(

@@ -4,13 +4,13 @@ import { bareTokenRingSteps, tokenRingSteps } from "./steps.ts";
 /** Why the claims about the token ring hold. */
 export const tokenRingReasons: Reasons = {
   argument: [
-    "The process that receives a token leads. A token that seems lost is replaced, so there can be several, and each has a number, its generation. Each number belongs to one maker, and “a token is given to one” process, so there is “one leader per epoch” on any network. That “at most one leads” at a time also needs timers that never suspect a working leader. The ring needs no majority, so both sides of a partition can elect a leader.",
+    "The process that receives a token leads. A token that seems lost is replaced, so there can be several, and each has a number, its generation. Each number belongs to one maker, and “a token is given to one” process, so there is “one leader per epoch” on any network. The claim “at most one leads” also needs timers that never suspect a working leader. The ring needs no majority, so both sides of a partition can elect a leader.",
   ],
   claims: {
     "one leader per epoch":
       "The epoch is the generation. A process leads only with a token that was sent to it, or with a new generation of its own that it sends to nobody. Since “a token is given to one”, a generation has one possible leader.",
     "a token is given to one":
-      "Generations belong to the processes in turn, and a maker always takes its next one above all that it has seen. With three processes, process 1 owns the generations 1, 4, 7 and so on. Each attempt, also one that skips a silent process, gets a new generation, and no token is forwarded. Since “epochs never go back”, a maker does not use a number again after a crash.",
+      "Generations belong to the processes in turn, and a maker always takes its next one above all that it has seen. With three processes, process 1 owns the generations 1, 4, 7 and so on. Each attempt, even one that skips a silent process, gets a new generation, and no token is forwarded. Since “epochs never go back”, a maker does not use a number again after a crash.",
     "one newest token":
       "A token is either on its way to its receiver, or its receiver leads with it. Since “a token is given to one”, all copies of it are at the same process.",
     "epochs never go back":
@@ -25,7 +25,7 @@ export const tokenRingReasons: Reasons = {
     "given(g, p)": "the token of generation g was sent to p, now or earlier",
     "token(p, g)": "p leads with the token of generation g, or this token is on its way to p",
     "tokens(p)": "the tokens on their way to p",
-    "passing(p)": "p has sent a token, and waits for its receiver to lead",
+    "passing(p)": "p has sent a token and waits for its receiver to lead",
     "leads(p)": "p leads",
     "down(p)": "p has crashed",
   },
@@ -34,7 +34,7 @@ export const tokenRingReasons: Reasons = {
 /** Why the claims about the token ring without generations hold. */
 export const tokenRingWithoutGenerationsReasons: Reasons = {
   argument: [
-    "Without generations, all tokens look alike, and there are no epochs. So safety rests on time alone: “at most one leads” only while no timer takes a working leader or a travelling token for lost. A second token cannot be told from the first.",
+    "Without generations, all tokens look alike, and there are no epochs. So safety rests on time alone: “at most one leads” only while no process wrongly suspects that the leader has crashed or the token is lost. No process can tell a second token from the first.",
   ],
   claims: {
     "at most one leads":

@@ -74,7 +74,7 @@ export const committedOperationsStay: StateClaim<Viewstamped> = always<Viewstamp
   "committed operations stay",
   ({ history }) => new Set(history.map(({ index }) => index)).size === history.length,
   {
-    words: "No two processes ever take different operations at the same position for committed.",
+    words: "No two processes ever commit different operations at the same position.",
     formula: "□ ∀i, a, b: committed(i, a) ∧ committed(i, b) ⇒ a = b",
     under: aDiskThatKeeps,
     history: viewstampedCommits,
@@ -95,7 +95,8 @@ export const leadersHaveWhatIsCommitted: StateClaim<Viewstamped> = always<Viewst
       return history.every((commit) => commit.view > view || operations[commit.index] === commit.operation);
     }),
   {
-    words: "What was committed in a view is in the log of the leader of that view and of every later one.",
+    words:
+      "An operation that was committed in a view is in the log of the leader of that view and of every later view.",
     formula: "□ ∀p, i, a, v: committed(i, a, v) ∧ leader(p) = p ∧ view(p) ≥ v ⇒ log(p)[i] = a",
     under: aDiskThatKeeps,
     history: viewstampedCommits,
@@ -111,7 +112,7 @@ export const viewsBeginWithAMajority: StateClaim<Viewstamped> = always<Viewstamp
   "views begin with a majority",
   (world) => world.processes.every((leader) => !leads(leader) || hasMajorityIn(world, leader.leadership.epoch ?? 0)),
   {
-    words: "If a process leads, a majority takes part in no earlier view.",
+    words: "If a process leads a view, a majority has left all earlier views.",
     formula: "□ ∀p: leader(p) = p ⇒ |{q: view(q) ≥ view(p)}| > n / 2",
     under: aDiskThatKeeps,
     witness: aLaterViewHasACommit,
@@ -125,7 +126,7 @@ export const viewsRiseWithAMajority: StateClaim<Viewstamped> = always<Viewstampe
   "views rise with a majority",
   (world) => world.processes.every(({ state }) => state === undefined || hasMajorityIn(world, state.view - 1)),
   {
-    words: "If a process is in a view or asks for it, a majority has reached the view before it.",
+    words: "If a process is in a view or asks for it, a majority has reached the previous view.",
     formula: "□ ∀p: |{q: view(q) ≥ view(p) - 1}| > n / 2",
     under: aDiskThatKeeps,
     witness: aProcessAsksForAView,
@@ -151,7 +152,7 @@ export const recoveredProcessesAreUpToDate: StepClaim<Viewstamped> = everyStep<
   },
   {
     words:
-      "If a process has lost its log, it joins no view change. It returns to a view with everything that was committed before the view in which it crashed.",
+      "A process that has lost its log joins no view change until it has every operation that was committed before the view in which it crashed.",
     formula:
       "□[step] ∀p: status(p) = recovering ≠ status′(p) ⇒ status′(p) = normal ∧ ∀i, a, v < view(p): committed(i, a, v) ⇒ log′(p)[i] = a",
     under: aDiskThatKeeps,

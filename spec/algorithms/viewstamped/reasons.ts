@@ -10,9 +10,9 @@ export const viewstampedReasons: Reasons = {
     "committed operations stay":
       "Since there is “one leader per epoch”, a view has one primary, which only appends, and backups copy its log. Across views, “leaders have what is committed”, at the same positions. So no primary ever offers another operation at a committed position.",
     "one leader per epoch":
-      "The epoch is the view, and `primaryOf` computes the primary from its number: the processes take turns. A process names no other leader than the primary of its own view. That is arithmetic, so no fault can change it.",
+      "The epoch is the view, and `primaryOf` computes the primary from its number: the processes take turns. A process names only the primary of its own view as the leader. That is arithmetic, so no fault can change it.",
     "followers agree":
-      "Every process computes the leader from its view with `primaryOf`, and names none while it changes views or recovers. So equal views give equal leaders.",
+      "Every process computes the leader from its view with `primaryOf` and names none while it changes views or recovers. So equal views give equal leaders.",
     "epochs never go back":
       "A process changes its view only to the next one, or to a later one from a message. The view is on the disk, and recovery ends in this view or a later one.",
     "leaders have what is committed":
@@ -20,9 +20,9 @@ export const viewstampedReasons: Reasons = {
     "views begin with a majority":
       "The primary of a later view leads only after it and the senders of `DoViewChange` for that view are a majority. Each of them has entered the view, and “epochs never go back”. In the first view there is no earlier one to leave.",
     "views rise with a majority":
-      "A process asks for the next view only from a view that has begun, or that a majority has asked for; otherwise it repeats its request. Any other process only copies a view that somebody is in. Since “views begin with a majority” and “epochs never go back”, a majority has reached the view before.",
+      "A process asks for the next view only from a view that has begun, or that a majority has asked for; otherwise it repeats its request. Any other process only copies a view that somebody is in. Since “views begin with a majority” and “epochs never go back”, a majority has reached the previous view.",
     "recovered processes are up to date":
-      "A recovering process ignores view changes, and counts only answers with the number of this recovery. It waits for enough of them to overlap with every majority that it was part of. It then takes the log of the primary of the latest view among them, which is no earlier than the view on its disk.",
+      "A recovering process ignores view changes and counts only answers with the number of this recovery. It waits for enough of them to overlap with every majority that it was part of. It then takes the log of the primary of the latest view among them, which is no earlier than the view on its disk.",
     "nobody is deposed":
       "The primary sends its log every tick, and a backup asks for the next view only after three ticks of silence. So if messages arrive in time and at most one is lost, no view change begins while the primary is up. A backup that restarts recovers into the current view.",
     "at most one leads":
@@ -34,7 +34,7 @@ export const viewstampedReasons: Reasons = {
     "status(p)": "normal, view-change or recovering",
     "log(p)": "the operations of p; log(p)[i] is the one at position i",
     "committed(i, a, v)":
-      "some process has taken operation a at position i for committed, first in view v; committed(p) counts those that p knows",
+      "some process has committed operation a at position i, first in view v; committed(p) counts those that p knows",
     "nonce(p)": "how often p has restarted",
   },
 };

@@ -43,7 +43,7 @@ export const viewstampedSteps: Steps = anySteps<Viewstamped>({
       call.was.status === "recovering",
       call.sent.every(({ type }) => type === "Recovery"),
     ),
-  "A recovering process ignores view changes, and counts only answers with the number of this recovery": ({
+  "A recovering process ignores view changes and counts only answers with the number of this recovery": ({
     was,
     is,
     got,

@@ -100,7 +100,7 @@ export const leadersAreMostRecent: StepClaim<Zookeeper> = everyStep<Zookeeper>(
   {
     ...titled("leaders are most recent", "a leader has the latest log of its quorum"),
     words:
-      "An elected process continues only when a quorum has accepted its epoch, and no log in this quorum is more recent than its own. This is checked only until a host reports that a log has changed.",
+      "As long as no host reports a change of its log, an elected process continues only after a quorum whose logs are no more recent than its own has accepted its epoch.",
     formula: "□[step] ∀p: ¬accepted(p) ∧ accepted′(p) ⇒ |{q: acceptedEpoch(q) ≥ epoch′(p) ∧ log(q) ≤ log(p)}| > n / 2",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
@@ -143,7 +143,7 @@ export const leadersStayInTheirRound: StepClaim<Zookeeper> = everyStep<Zookeeper
   ({ status, state: before }, { state: after }) =>
     status !== "up" || before?.role !== "looking" || after?.role !== "leading" || before.round === after.round,
   {
-    words: "A process that is elected leads in the round in which it looked for a leader.",
+    words: "An elected process leads in the round in which it was looking for a leader.",
     formula: "□[step] ∀p: looking(p) ∧ leading′(p) ⇒ round′(p) = round(p)",
     under: everythingBut(),
     witness: somebodyLeads,
@@ -168,7 +168,7 @@ export const everybodyFindsTheLeader: LivenessClaim<Zookeeper> = eventuallyAlway
     return up.some(({ process }) => up.every(({ leadership }) => leadership.leader === process));
   },
   {
-    words: "Some time after the last fault, all processes that are up follow the same leader for good.",
+    words: "Some time after the last fault, all processes that are up follow the same leader permanently.",
     formula: "◇□ ∃p: ∀q: up(q) ⇒ leader(q) = p",
     under: [
       calm,

@@ -10,7 +10,7 @@ export const zookeeperReasons: Reasons = {
     "one leader per epoch":
       "A process leads only after a quorum has accepted its epoch. A process accepts an epoch only if it is later than `acceptedEpoch`, and “epochs never go back”, so it accepts each epoch from one proposer at most. Two quorums overlap, so two proposers cannot both succeed with the same epoch.",
     "followers agree":
-      "A follower names a leader only after a `newLeader` message with the epoch that it has accepted. That message is sent only after a quorum has accepted the epoch from its sender. As with “one leader per epoch”, only one process gets so far in an epoch.",
+      "A follower names a leader only after a `newLeader` message with the epoch that it has accepted. That message is sent only after a quorum has accepted the epoch from its sender. As with “one leader per epoch”, only one process gets this far in an epoch.",
     "epochs never go back":
       "The measure is `acceptedEpoch`. A follower replaces it only by a later one, and a leader proposes one that is later than its own. It is on the disk.",
     "at most one leads":

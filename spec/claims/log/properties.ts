@@ -22,7 +22,7 @@ export function leadersOnlyAppend<V extends Vocabulary>(read: ReadReplica<V>): S
       return was === undefined || was.term !== is?.term || areAlike(was, is, lastIndexOf(was));
     },
     {
-      words: "As long as a process leads, its log keeps every entry, or has it in its snapshot.",
+      words: "A leader never removes or overwrites an entry of its log, except by moving it into its snapshot.",
       formula: "□[step] ∀p: leader(p) = p = leader′(p) ∧ term(p) = term′(p) ⇒ log(p) ⊑ log′(p)",
       under: everythingBut(),
       source: "Ongaro and Ousterhout 2014, figure 3, Leader Append-Only",
@@ -65,7 +65,7 @@ export function leadersHaveCommits<V extends Vocabulary>(read: ReadReplica<V>, c
         history.every(({ index, entry, by }) => by >= leader.term || hasEntry(leader, index, entry)),
       ),
     {
-      words: "What was committed in a term is in the log of every leader of a later term.",
+      words: "An entry that was committed in a term is in the log of every leader of a later term.",
       formula: "□ ∀p, i, e, t: committed(i, e, t) ∧ leader(p) = p ∧ term(p) > t ⇒ log(p)[i] = e",
       under: whileDisksKeep(),
       history: commits,
@@ -94,7 +94,7 @@ export function stateMachinesAgree<V extends Vocabulary>(
         return !snapshot || snapshot.index === 0 || fitsSnapshot(history, snapshot.index, snapshot.term);
       }),
     {
-      words: "No two processes ever take different entries at the same position for committed, snapshots included.",
+      words: "No two processes ever commit different entries at the same position, including entries in snapshots.",
       formula: "□ ∀i, d, e: committed(i, d) ∧ committed(i, e) ⇒ d = e",
       under: whileDisksKeep(),
       history: commits,

@@ -11,7 +11,7 @@ export const bully: Lessons = {
       replace: ['[P._, receive("Coordinator"', '[{ role: P.not("candidate") }, receive("Coordinator"'],
       entry: "bully, calm",
       story:
-        "Process 3 leads from the start, and answers the `Election` of process 2 with `Coordinator`. Process 2 ignores this answer, so its timer `answer` keeps running. A tick later it takes process 3 for crashed, and leads beside it.",
+        "Process 3 leads from the start and answers the `Election` of process 2 with `Coordinator`. Process 2 ignores this answer, so its timer `answer` keeps running. A tick later it suspects process 3 and becomes a second leader.",
     },
     fault: {
       entry: "bully, partition",
@@ -46,7 +46,7 @@ export const bully: Lessons = {
     fault: {
       entry: "bully, late messages",
       story:
-        "The `Election` messages of process 1 are still on their way when its timer `answer` runs out. Process 1 cannot tell a late answer from a crash. It takes the lead, although processes 2 and 3 are up.",
+        "The `Election` messages of process 1 are still on their way when its timer `answer` fires. Process 1 cannot tell a late answer from a crash. It takes the lead, although processes 2 and 3 are up.",
     },
   },
   "the followed lead": {
@@ -68,7 +68,7 @@ export const bully: Lessons = {
     fault: {
       entry: "bully, late messages",
       story:
-        "Process 2 hears nothing from process 3 in time, so it leads and sends `Coordinator` to process 1. Then the late `Coordinator` of process 3 arrives, and process 2 steps down. Only now does process 1 get its message, and it follows a process that no longer leads.",
+        "Process 2 does not hear from process 3 in time, so it leads and sends `Coordinator` to process 1. Then the late `Coordinator` of process 3 arrives, and process 2 steps down. Process 1 gets the message of process 2 only afterwards, so it follows a process that no longer leads.",
     },
   },
   "leaders outrank followers": {
@@ -96,7 +96,7 @@ export const bully: Lessons = {
       replace: ['{ type: "start" }], () => holdElection(cluster)', '{ type: "start" }], () => lead(cluster)'],
       entry: "bully, crash and return",
       scenario: { start: "staggered" },
-      story: "Process 1 starts, and leads in the same step. It has not asked whether process 2 or 3 is up.",
+      story: "Process 1 starts and leads in the same step. It has not asked whether process 2 or 3 is up.",
     },
   },
 };

@@ -5,7 +5,7 @@ export const changRoberts: Lessons = {
   "at most one leads": {
     lines: { "ids are distinct": [["changRoberts", "P.number.gt", "P.number.lt", "win(cluster)"]] },
     change: {
-      suppose: "Suppose that a candidate takes a higher id for its own id, and wins.",
+      suppose: "Suppose that a candidate mistakes a higher id for its own id and wins.",
       in: "changRoberts",
       replace: ["([, { message }]) => [lost, send(next(cluster), message)]", "() => win(cluster)"],
       entry: "chang-roberts, calm",
@@ -31,7 +31,7 @@ export const changRoberts: Lessons = {
       "Only a restart": [["changRoberts", "init:", "durable:"]],
     },
     change: {
-      suppose: "Suppose that a candidate forwards a higher id, and stays a candidate.",
+      suppose: "Suppose that a candidate forwards a higher id and stays a candidate.",
       in: "changRoberts",
       replace: ["[lost, send(", "[state, send("],
       entry: "chang-roberts, calm",
@@ -41,7 +41,7 @@ export const changRoberts: Lessons = {
     fault: {
       entry: "chang-roberts, crash and return",
       story:
-        "Process 2 forwards id 3 and has lost. It then restarts, and is a candidate again, since nothing is on its disk. Id 3 completes its round, so process 3 is elected while process 2 is a candidate.",
+        "Process 2 forwards id 3 and has lost. It then restarts and is a candidate again, since nothing is on its disk. Id 3 completes its round, so process 3 is elected while process 2 is a candidate.",
     },
   },
   "followers agree": {
@@ -53,7 +53,7 @@ export const changRoberts: Lessons = {
       ],
     },
     change: {
-      suppose: "Suppose that a process takes the sender of the announcement for the leader.",
+      suppose: "Suppose that a process mistakes the sender of the announcement for the leader.",
       in: "changRoberts",
       replace: [
         "([, { message }]) => hearOfTheElected(cluster, state, message.leader)",

@@ -14,7 +14,7 @@ export const dolevKlaweRodeh: Lessons = {
     fault: {
       entry: "dolev-klawe-rodeh, crash and return",
       story:
-        "Process 2 forwards the announcement that elects process 3, and then restarts. It is active again, and sends the value 2, which the other two only forward. The value returns and elects process 2, so both lead.",
+        "Process 2 forwards the announcement that elects process 3, and then restarts. It is active again and sends the value 2, which the other two only forward. The value returns and elects process 2, so both lead.",
     },
   },
   "the highest is elected": {
@@ -26,7 +26,7 @@ export const dolevKlaweRodeh: Lessons = {
       "only passive processes": [["dolevKlaweRodeh", "hearOfLeft(", "[passing"]],
     },
     change: {
-      suppose: "Suppose that the last active process announces its own id, and not the value for which it stands.",
+      suppose: "Suppose that the last active process announces its own id, and not the value that it carries.",
       in: "hearOfLeft",
       replace: ["(ring, state, left)", "(ring, state, ring.self)"],
       entry: "dolev-klawe-rodeh, calm",
@@ -58,7 +58,7 @@ export const dolevKlaweRodeh: Lessons = {
     fault: {
       entry: "dolev-klawe-rodeh, lost message",
       story:
-        "Process 3 sends its value to process 1, and becomes passive at the end of the first phase. The highest id is now only in that message, and the message is lost.",
+        "Process 3 sends its value to process 1 and becomes passive at the end of the first phase. The highest id is now only in that message, and the message is lost.",
     },
   },
   "higher and higher": {
@@ -88,7 +88,7 @@ export const dolevKlaweRodeh: Lessons = {
       replace: ['{ type: "elected", leader }', '{ type: "elected", leader: ring.self }'],
       entry: "dolev-klawe-rodeh, calm",
       story:
-        "Process 1 is the last active process, and finds that process 3 is the leader. But its announcement names process 1. So process 2 follows process 1, while process 1 follows process 3.",
+        "Process 1 is the last active process and finds that process 3 is the leader. But its announcement names process 1. So process 2 follows process 1, while process 1 follows process 3.",
     },
     fault: {
       entry: "dolev-klawe-rodeh, torn step",

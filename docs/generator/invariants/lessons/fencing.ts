@@ -19,7 +19,7 @@ export const fencing: Lessons = {
       replace: ['[{ ...data, fence: epoch }, answer("raised")]', '[data, answer("raised")]'],
       entry: "fencing over raft of two, pause",
       story:
-        "Process 1 reads the counter in epoch 1, and is replaced. Process 2 raises the fence in vain, and reads in epoch 2. Then your data accepts the late write of process 1, so what process 2 has read is no longer true.",
+        "Process 1 reads the counter in epoch 1 and is replaced. Process 2 tries to raise the fence and reads in epoch 2. Then your data accepts the late write of process 1, so what process 2 has read is no longer true.",
     },
   },
   "no accepted addition is lost": {
@@ -34,7 +34,7 @@ export const fencing: Lessons = {
     fault: {
       entry: amnesia,
       story:
-        "The store loses its record, and gives epoch 1 to a second leader. The fence accepts both leaders. Both read 0, and both write 1.",
+        "The store loses its record and gives epoch 1 to a second leader. The fence accepts both leaders. Both read 0, and both write 1.",
     },
   },
   "one reign per epoch": {
@@ -50,12 +50,12 @@ export const fencing: Lessons = {
       replace: ["term: term + 1", "term: term || 1"],
       entry: "fencing over raft of two, crash and return",
       story:
-        "Process 1 leads in term 1, and restarts. It stands in term 1 again, and process 2 repeats its vote. A second reign begins in epoch 1, and the fence cannot tell its writes from those of the first.",
+        "Process 1 leads in term 1 and restarts. It becomes a candidate in term 1 again, and process 2 repeats its vote. A second reign begins in epoch 1, and the fence cannot tell its writes from those of the first.",
     },
     fault: {
       entry: amnesia,
       story:
-        "The store confirms epoch 1 to one candidate, and loses its record. It then gives epoch 1 to the other candidate, so two reigns begin in this epoch.",
+        "The store confirms epoch 1 to one candidate and loses its record. It then gives epoch 1 to the other candidate, so two reigns begin in this epoch.",
     },
   },
 };

@@ -59,7 +59,7 @@ export const garciaMolina: Lessons = {
       replace: ["halt(state, null)", "[state]"],
       entry: "garcia-molina, leader crash",
       story:
-        "Process 2 answers the question of process 1, and process 3 crashes before it has halted process 1. Process 1 is still a candidate when its timer runs out. It leads, although process 2 is up.",
+        "Process 2 answers the question of process 1, and process 3 crashes before it has halted process 1. Process 1 is still a candidate when its timer fires. It leads, although process 2 is up.",
     },
     fault: {
       entry: "garcia-molina, late messages",

@@ -5,7 +5,7 @@ export const hirschbergSinclair: Lessons = {
   "at most one leads": {
     change: {
       suppose:
-        "Suppose that a process makes its reply from a copy of the message, and forgets to change the type to `ok`.",
+        "Suppose that a process makes its reply from a copy of the message and forgets to change the type to `ok`.",
       in: "letPass",
       replace: ['type: "ok",', "...message,"],
       entry: "hirschberg-sinclair, calm",
@@ -29,7 +29,7 @@ export const hirschbergSinclair: Lessons = {
       entry: "hirschberg-sinclair, reordered messages",
       scenario: { nodes: 2 },
       story:
-        "In a ring of two, process 2 answers id 1 with `ok` on both sides. The replies overtake id 2, so process 1 is still a candidate, and begins the next phase. Its id now passes process 2 and returns, so the lower process is elected.",
+        "In a ring of two, process 2 answers id 1 with `ok` on both sides. The replies overtake id 2, so process 1 is still a candidate and begins the next phase. Its id now passes process 2 and returns, so the lower process is elected.",
     },
   },
   "winners of a phase stand apart": {
@@ -42,7 +42,7 @@ export const hirschbergSinclair: Lessons = {
       suppose: "Suppose that a candidate counts two replies without checking that they come from different sides.",
       exhibit: "replies-not-sides",
       story:
-        "Process 1 sends an `ok` to each of processes 2 and 3, and both replies arrive twice. Each candidate counts two replies, and begins the next phase. So two neighbours have won the first phase, although process 3 would have refused process 2.",
+        "Process 1 sends an `ok` to each of processes 2 and 3, and both replies arrive twice. Each candidate counts two replies and begins the next phase. So two neighbours have won the first phase, although process 3 would have refused process 2.",
     },
   },
   "followers agree": {
@@ -58,7 +58,7 @@ export const hirschbergSinclair: Lessons = {
       replace: ['{ type: "elected", leader }', '{ type: "elected", leader: self }'],
       entry: "hirschberg-sinclair, calm",
       story:
-        "Process 3 wins in its third phase, and announces this to process 1. Process 1 follows it, but forwards its own id. So process 2 takes process 1 for the leader, while the others name process 3.",
+        "Process 3 wins in its third phase and announces this to process 1. Process 1 follows it, but forwards its own id. So process 2 names process 1 as the leader, while the others name process 3.",
     },
   },
 };

@@ -29,7 +29,7 @@ export const invitation: Lessons = {
       entry: "invitation, calm",
       scenario: { nodes: 2 },
       story:
-        "In a cluster of two, process 2 finds process 1, and invites it to group 5. Process 1 accepts, and becomes a member when `Ready` arrives. Each now names itself as the leader of epoch 5.",
+        "In a cluster of two, process 2 finds process 1, and invites it to group 5. Process 1 accepts and becomes a member when `Ready` arrives. Each now names itself as the leader of epoch 5.",
     },
   },
   "epochs never go back": {
@@ -69,7 +69,7 @@ export const invitation: Lessons = {
       entry: "invitation, lost message",
       scenario: { nodes: 2 },
       story:
-        "In a cluster of two, process 2 invites process 1 to group 5, but the `Accept` is lost. Process 1 gets `Ready` all the same, and becomes a member. The list of process 2 is empty, so it does not know this member.",
+        "In a cluster of two, process 2 invites process 1 to group 5, but the `Accept` is lost. Process 1 gets `Ready` anyway and becomes a member. The list of process 2 is empty, so it does not know this member.",
     },
     fault: {
       entry: "invitation, lost write",

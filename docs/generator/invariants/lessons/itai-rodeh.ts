@@ -19,7 +19,7 @@ export const itaiRodeh: Lessons = {
     fault: {
       entry: "itai-rodeh, four that think they are two",
       story:
-        "Four processes believe that the ring has two. Processes 2 and 4, which are two hops apart, both draw identity 2, and the others draw identity 1. Each of the two takes the other's message for its own, so both lead.",
+        "Four processes believe that the ring has two. Processes 2 and 4, which are two hops apart, both draw identity 2, and the others draw identity 1. Each of the two mistakes the other's message for its own, so both lead.",
     },
   },
   "the elected is the last": {
@@ -42,7 +42,7 @@ export const itaiRodeh: Lessons = {
     fault: {
       entry: "itai-rodeh, crash and return",
       story:
-        "Process 3 draws the highest identity, and process 1 forwards it and becomes passive. Process 1 then restarts, and has forgotten that it lost. When the identity returns, process 3 is elected while process 1 is drawing again.",
+        "Process 3 draws the highest identity, and process 1 forwards it and becomes passive. Process 1 then restarts and has forgotten that it lost. When the identity returns, process 3 is elected while process 1 is drawing again.",
     },
   },
   "somebody stays in the running": {
@@ -59,7 +59,7 @@ export const itaiRodeh: Lessons = {
       replace: ["order > 0", "order >= 0"],
       entry: "itai-rodeh, calm",
       story:
-        "All three processes draw identity 1. Each receives the identity of its neighbour, and becomes passive. No process is left to draw again.",
+        "All three processes draw identity 1. Each receives the identity of its neighbour and becomes passive. No process is left to draw again.",
     },
     fault: {
       entry: "itai-rodeh without rounds, overtaken",
@@ -82,12 +82,12 @@ export const itaiRodeh: Lessons = {
       replace: ["hops: 1", "hops: 0"],
       entry: "itai-rodeh, calm",
       story:
-        "Process 3 draws the highest identity, and is elected. Its announcement reaches process 1 with a count of 0 hops. So processes 1 and 3 each name themselves as the leader.",
+        "Process 3 draws the highest identity and is elected. Its announcement reaches process 1 with a count of 0 hops. So processes 1 and 3 each name themselves as the leader.",
     },
     fault: {
       entry: "itai-rodeh, four that think they are two",
       story:
-        "Four processes believe that the ring has two. Processes 2 and 4 both draw identity 2, and each takes the other's message for its own after two hops. Each then names itself as the leader.",
+        "Four processes believe that the ring has two. Processes 2 and 4 both draw identity 2, and each mistakes the other's message for its own after two hops. Each then names itself as the leader.",
     },
   },
 };
@@ -108,17 +108,17 @@ export const itaiRodehWithoutRounds: Lessons = {
   "the elected is the last": {
     lines: itaiRodeh["the elected is the last"]!.lines!,
     change: {
-      suppose: "Suppose that a process takes an equal identity for its own one hop too early.",
+      suppose: "Suppose that a process mistakes an equal identity for its own one hop too early.",
       in: "compare",
       replace: ["message.hops < size(ring)", "message.hops < size(ring) - 1"],
       entry: "itai-rodeh (no rounds), calm",
       story:
-        "Processes 2 and 3 both draw identity 2. The message of process 3 reaches process 2 after two hops, and process 2 takes it for its own. So process 2 is elected while process 3 is still active.",
+        "Processes 2 and 3 both draw identity 2. The message of process 3 reaches process 2 after two hops, and process 2 mistakes it for its own. So process 2 is elected while process 3 is still active.",
     },
     fault: {
       entry: "itai-rodeh (no rounds), crash and return",
       story:
-        "Process 1 gives way to the identity of process 3, and then restarts. When that identity returns, process 3 is elected while process 1 is drawing again.",
+        "Process 1 gives way to the identity of process 3 and then restarts. When that identity returns, process 3 is elected while process 1 is drawing again.",
     },
   },
   "somebody stays in the running": {
@@ -140,7 +140,7 @@ export const itaiRodehWithoutRounds: Lessons = {
     fault: {
       entry: "itai-rodeh (no rounds), duplicated message",
       story:
-        "Processes 2 and 3 tie with identity 2, process 1 becomes passive, and the marked message of process 3 returns twice. Process 3 draws identity 2 again, which makes process 2 passive, but it takes the copy for another tie. It then draws identity 1 and gives way to its own earlier message, so all three are passive.",
+        "Processes 2 and 3 tie with identity 2, process 1 becomes passive, and the marked message of process 3 returns twice. Process 3 draws identity 2 again, which makes process 2 passive, but it mistakes the copy for another tie. It then draws identity 1 and gives way to its own earlier message, so all three are passive.",
     },
   },
   "followers agree": {

@@ -8,17 +8,17 @@ export const lease: Lessons = {
       "leads only": [["extend", "if (holder !=="], ["lead"]],
     },
     change: {
-      suppose: "Suppose that the grantor forgets the epoch together with the holder when a lease runs out.",
+      suppose: "Suppose that the grantor forgets the epoch together with the holder when a lease expires.",
       in: "runOut",
       replace: ["...granted, holder: null", "...granted, epoch: 0, holder: null"],
       entry: "lease, slow network",
       story:
-        "The grantor gives epoch 1 to process 2, the lease runs out, and the grantor gives epoch 1 to process 3 as well. The network delivers each grant twice, and each candidate takes the copy for the answer to its first renewal. Both lead in epoch 1.",
+        "The grantor gives epoch 1 to process 2, the lease expires, and the grantor gives epoch 1 to process 3 as well. The network delivers each grant twice, and each candidate mistakes the copy for the answer to its first renewal. Both lead in epoch 1.",
     },
     fault: {
       entry: "lease, amnesia",
       story:
-        "The grantor gives epoch 1 to process 2, answers its first renewal, and restarts with an empty disk. It counts from 0 again, and gives epoch 1 to process 3 as well. Both candidates lead in epoch 1.",
+        "The grantor gives epoch 1 to process 2, answers its first renewal, and restarts with an empty disk. It counts from 0 again and gives epoch 1 to process 3 as well. Both candidates lead in epoch 1.",
     },
   },
   "at most one leads": {
@@ -44,7 +44,7 @@ export const lease: Lessons = {
     fault: {
       entry: "lease, a long pause",
       story:
-        "Process 2 is granted epoch 1, sends its first renewal, and is paused for six ticks, during which its timers stand still. The lease runs out, and the grantor gives epoch 2 to process 3. Process 2 resumes, reads the old answer and begins to lead, and then process 3 leads too.",
+        "Process 2 is granted epoch 1, sends its first renewal, and is paused for six ticks, during which its timers do not advance. The lease expires, and the grantor gives epoch 2 to process 3. Process 2 resumes, reads the old answer and begins to lead, and then process 3 leads too.",
     },
   },
   "leaders were granted": {
@@ -55,12 +55,12 @@ export const lease: Lessons = {
       replace: ['"holding", epoch,', '"holding", epoch: epoch + 1,'],
       entry: "lease, calm",
       story:
-        "The grantor gives epoch 1 to process 2, and answers its first renewal. Process 2 then leads in epoch 2, which the grantor has not granted, and could still give to another process.",
+        "The grantor gives epoch 1 to process 2 and answers its first renewal. Process 2 then leads in epoch 2, which the grantor has not granted, and could still give to another process.",
     },
     fault: {
       entry: "lease, lost write",
       story:
-        "The grantor gives epoch 1 to process 2, answers its first renewal, and crashes. Its disk has lost the grant, and says epoch 0. The answer still arrives, so process 2 leads in a later epoch than the grantor's.",
+        "The grantor gives epoch 1 to process 2, answers its first renewal, and crashes. Its disk has lost the grant and says epoch 0. The answer still arrives, so process 2 leads in a later epoch than the grantor's.",
     },
   },
   "followers agree": {
@@ -71,7 +71,7 @@ export const lease: Lessons = {
       replace: ['{ role: "asking", epoch, leader: null,', '{ ...state, role: "asking", epoch,'],
       entry: "lease, slow network",
       story:
-        "The grantor refuses process 3, since process 2 holds epoch 1. That lease runs out, a copy of the request arrives, and the grantor gives epoch 2 to process 3. After both answers, process 3 names process 2 as the leader of epoch 2, while the grantor names process 3.",
+        "The grantor refuses process 3, since process 2 holds epoch 1. That lease expires, a copy of the request arrives, and the grantor gives epoch 2 to process 3. After both answers, process 3 names process 2 as the leader of epoch 2, while the grantor names process 3.",
     },
     fault: {
       entry: "lease, amnesia",
@@ -93,12 +93,12 @@ export const lease: Lessons = {
       replace: ["({ epoch, holder: state", "({ epoch: 0, holder: state"],
       entry: "lease, crash and return",
       story:
-        "The grantor gives epoch 1 to process 2, and crashes. Its disk still says epoch 0, so its next grant would have epoch 1 again.",
+        "The grantor gives epoch 1 to process 2 and crashes. Its disk still says epoch 0, so its next grant would have epoch 1 again.",
     },
     fault: {
       entry: "lease, lost write",
       story:
-        "The grantor gives epoch 1 to process 2, and crashes. Its disk has lost this write, so its epoch falls from 1 to 0.",
+        "The grantor gives epoch 1 to process 2 and crashes. Its disk has lost this write, so its epoch falls from 1 to 0.",
     },
   },
 };

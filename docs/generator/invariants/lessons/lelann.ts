@@ -17,7 +17,7 @@ export const lelann: Lessons = {
       replace: ["note(state, message.id)", "state"],
       entry: "lelann, calm",
       story:
-        "In the ring 3, 2, 1, process 2 forwards id 3, but still takes its own id for the highest. Id 3 returns and elects process 3. Then id 2 returns and elects process 2, so both lead.",
+        "In the ring 3, 2, 1, process 2 forwards id 3, but still believes that its own id is the highest. Id 3 returns and elects process 3. Then id 2 returns and elects process 2, so both lead.",
     },
     fault: {
       entry: "lelann, reordered messages",

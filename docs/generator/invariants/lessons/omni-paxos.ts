@@ -10,14 +10,14 @@ export const omniPaxos: Lessons = {
       replace: ["ownerOf(cluster, ballot)", "cluster.self"],
       entry: "omni-paxos, calm",
       story:
-        "In the first round, processes 1 and 2 hear process 3 stand in ballot 5, and both adopt this ballot. Each now reports itself as the leader, so ballot 5 has two leaders.",
+        "In the first round, processes 1 and 2 hear process 3 campaign in ballot 5, and both adopt this ballot. Each now reports itself as the leader, so ballot 5 has two leaders.",
     },
   },
   "followers agree": {
     lines: { "computes the leader": [["leadership", "return {"], ["ownerOf"]], "rank the cluster": [["ranking"]] },
     change: {
       suppose:
-        "Suppose that a follower looks up the owner of a ballot in the list of processes, and forgets the priorities.",
+        "Suppose that a follower looks up the owner of a ballot in the list of processes and forgets the priorities.",
       in: "leadership",
       replace: [
         "ownerOf(cluster, ballot)",
@@ -40,7 +40,7 @@ export const omniPaxos: Lessons = {
       replace: ["Math.max(state.ballot,", "Math.max(0,"],
       entry: "omni-paxos, calm",
       story:
-        "Process 3 starts in ballot 5, and hears the other two stand in ballots 3 and 4. At the end of the round, it takes the higher of these, and so goes back from ballot 5 to ballot 4.",
+        "Process 3 starts in ballot 5 and hears the other two campaign in ballots 3 and 4. At the end of the round, it takes the higher of these, and so goes back from ballot 5 to ballot 4.",
     },
     fault: {
       entry: "omni-paxos, lost write",
@@ -56,7 +56,7 @@ export const omniPaxos: Lessons = {
       replace: ["heard.filter((one) => one.ballot === ballot)", "heard"],
       entry: "omni-paxos, calm",
       story:
-        "Process 3 stands in ballot 5, and hears the other two, which stand in ballots 3 and 4. It counts both, and leads at the end of the first round. No other process has adopted ballot 5 yet.",
+        "Process 3 is a candidate in ballot 5 and hears the candidates of ballots 3 and 4. It counts both and leads at the end of the first round. No other process has adopted ballot 5 yet.",
     },
   },
   "candidates are connected": {
@@ -68,12 +68,12 @@ export const omniPaxos: Lessons = {
       ],
     },
     change: {
-      suppose: "Suppose that a process stands even if it hears no majority.",
+      suppose: "Suppose that a process becomes a candidate even if it hears no majority.",
       in: "judge",
       replace: [" && hasMajority(cluster, heard)", ""],
       entry: "omni-paxos, partition",
       story:
-        "A partition cuts process 2 off, so it hears no heartbeat in the first round. It still leaves ballot 4, and stands in ballot 7 without having heard a majority.",
+        "A partition cuts process 2 off, so it hears no heartbeat in the first round. It still leaves ballot 4 and becomes a candidate in ballot 7 without having heard a majority.",
     },
   },
   "followed leaders stay": {
@@ -96,12 +96,12 @@ export const omniPaxos: Lessons = {
     fault: {
       entry: "omni-paxos, paused process",
       story:
-        "After a short pause of process 2, process 3 is paused before its first heartbeat, so process 1 follows process 2, which leads in ballot 4. Then process 3 resumes, and announces ballot 5, in which it has stood from the start. Process 2 stops leading at once, although a majority is still in ballot 4.",
+        "After a short pause of process 2, process 3 is paused before its first heartbeat, so process 1 follows process 2, which leads in ballot 4. Then process 3 resumes and announces ballot 5, in which it has been a candidate from the start. Process 2 stops leading at once, although a majority is still in ballot 4.",
     },
   },
   "nobody is deposed": {
     lines: {
-      "does not stand": [["judge", "if (!happy"]],
+      "does not become a candidate": [["judge", "if (!happy"]],
       "adopt a ballot": [
         ["tell", "return ["],
         ["judge", "const ballot"],
@@ -135,12 +135,12 @@ export const omniPaxos: Lessons = {
       replace: ["one.ballot === ballot", "one.ballot <= ballot"],
       entry: "omni-paxos, partition",
       story:
-        "Process 3 hears the other two stand in ballots 3 and 4, but a partition cuts it off before its own heartbeats arrive. At the end of the round, processes 2 and 3 both count process 1, which follows neither. So process 2 leads in ballot 4, and process 3 in ballot 5.",
+        "Process 3 hears the other two campaign in ballots 3 and 4, but a partition cuts it off before its own heartbeats arrive. At the end of the round, processes 2 and 3 both count process 1, which follows neither. So process 2 leads in ballot 4, and process 3 in ballot 5.",
     },
     fault: {
       entry: "omni-paxos, slow network",
       story:
-        "Process 1 follows process 2 in ballot 4, and one round later process 3 in ballot 5, which then leads. Only now does its heartbeat of ballot 4 reach process 2. Process 2 has not heard of ballot 5, so it counts process 1 as a follower, and leads too.",
+        "Process 1 follows process 2 in ballot 4, and one round later process 3 in ballot 5, which then leads. Its heartbeat of ballot 4 reaches process 2 only afterwards. Process 2 has not heard of ballot 5, so it counts process 1 as a follower, and leads too.",
     },
   },
 };

@@ -47,7 +47,7 @@ export const paxos: Lessons = {
       replace: ["epoch > state.epoch", "epoch !== state.epoch"],
       entry: "paxos of 2, slow network",
       story:
-        "Process 2 learns that process 1 leads in epoch 1, times out, and begins epoch 2. Then a late copy of the `prepare` of epoch 1 arrives, and takes process 2 back to epoch 1.",
+        "Process 2 learns that process 1 leads in epoch 1, times out, and begins epoch 2. Then a late copy of the `prepare` of epoch 1 arrives and takes process 2 back to epoch 1.",
     },
   },
   "at most one leads": {
@@ -65,12 +65,12 @@ export const paxos: Lessons = {
       replace: ['from === leader ? [state, setTimer("silence")] : [state]', "[state]"],
       entry: "paxos, calm",
       story:
-        "Process 3 is chosen in epoch 1, and its heartbeats arrive in time. Four ticks later, process 2 begins epoch 2 all the same, and is chosen with the vote of process 1. Process 3 has not heard of epoch 2 yet, so both lead.",
+        "Process 3 is chosen in epoch 1, and its heartbeats arrive in time. Four ticks later, process 2 begins epoch 2 anyway and is chosen with the vote of process 1. Process 3 has not heard of epoch 2 yet, so both lead.",
     },
     fault: {
       entry: "paxos, crash and return",
       story:
-        "Process 3 is chosen in epoch 1, and crashes. After four ticks of silence, the other two choose process 2 in epoch 2. Process 3 then restarts and reads on its disk that it is chosen, so both lead, in different epochs.",
+        "Process 3 is chosen in epoch 1 and crashes. After four ticks of silence, the other two choose process 2 in epoch 2. Process 3 then restarts and reads on its disk that it is chosen, so both lead, in different epochs.",
     },
   },
   "promises never go back": {

@@ -21,12 +21,12 @@ export const raftLog: Lessons = {
       replace: ["votedFor === candidate ? voter : { ...voter, votedFor: candidate }", "voter"],
       entry: "raft-log, calm",
       story:
-        "Processes 1 and 3 both stand in term 1. Process 2 votes for process 1, but `votedFor` stays empty, so it votes for process 3 as well. Each candidate has two of three votes, and both lead in term 1.",
+        "Processes 1 and 3 both become candidates in term 1. Process 2 votes for process 1, but `votedFor` stays empty, so it votes for process 3 as well. Each candidate has two of three votes, and both lead in term 1.",
     },
     fault: {
       entry: "raft-log, amnesia",
       story:
-        "Processes 1 and 3 both stand in term 1, and process 2 votes for process 1. Process 2 then restarts with an empty disk, so it has forgotten this vote, and votes for process 3 as well. Both candidates lead in term 1.",
+        "Processes 1 and 3 both become candidates in term 1, and process 2 votes for process 1. Process 2 then restarts with an empty disk, so it has forgotten this vote and votes for process 3 as well. Both candidates lead in term 1.",
     },
   },
   "followers agree": {
@@ -43,7 +43,7 @@ export const raftLog: Lessons = {
       replace: ["leader: null", 'leader: "leader" in state ? state.leader : null'],
       entry: "raft-log, slow network",
       story:
-        "Process 1 wins term 1, and both others follow it. Process 2 then stands in term 2, and process 3 enters that term to vote for it, but still names process 1. Process 2 wins and names itself, so they disagree about the leader of term 2.",
+        "Process 1 wins term 1, and both others follow it. Process 2 then becomes a candidate in term 2, and process 3 enters that term to vote for it, but still names process 1. Process 2 wins and names itself, so they disagree about the leader of term 2.",
     },
     fault: {
       entry: "raft-log, amnesia",
@@ -69,12 +69,12 @@ export const raftLog: Lessons = {
       replace: ["P.number.gt(state.term)", "P.when((term) => term !== state.term)"],
       entry: "raft-log, slow network",
       story:
-        "Process 1 stands in term 1, gets no answer in time, and stands in term 2. Then the vote of process 2 for term 1 arrives, and takes process 1 back to term 1.",
+        "Process 1 starts an election in term 1, gets no answer in time and starts another in term 2. Then the vote of process 2 for term 1 arrives and takes process 1 back to term 1.",
     },
     fault: {
       entry: "raft-log, lost write",
       story:
-        "Process 1 stands for election in term 1, and crashes. Its disk has lost the last write, so it is back in term 0.",
+        "Process 1 becomes a candidate in term 1 and crashes. Its disk has lost the last write, so it is back in term 0.",
     },
   },
   "leaders were elected": {
@@ -95,12 +95,12 @@ export const raftLog: Lessons = {
       ],
       entry: "raft-log, calm",
       story:
-        "Processes 1 and 2 both stand in term 1, so each refuses the other. Process 1 counts the refusal of process 2, and leads with no vote but its own.",
+        "Processes 1 and 2 both become candidates in term 1, so each refuses the other. Process 1 counts the refusal of process 2 and leads with no vote but its own.",
     },
     fault: {
       entry: "raft-log, lost write",
       story:
-        "Process 2 votes for process 1 in term 1, and crashes, and its disk loses the vote. The answer still arrives, and process 1 leads. Only its own vote is on record, and process 2 would be free to vote in term 1 again.",
+        "Process 2 votes for process 1 in term 1 and crashes, and its disk loses the vote. The answer still arrives, and process 1 leads. Only its own vote is on record, and process 2 would be free to vote in term 1 again.",
     },
   },
   "leaders only append": {
@@ -125,7 +125,7 @@ export const raftLog: Lessons = {
       entry: "raft-log, two processes, whatever may be asked for",
       scenario: { requests: 2 },
       story:
-        "Process 1 leads in term 1, commits its first entry, and appends a client's command as the second. It is then asked to compact the first entry, and drops both. The leader has deleted a command that its snapshot does not cover.",
+        "Process 1 leads in term 1, commits its first entry, and appends a client's command as the second. It is then asked to compact the first entry and drops both. The leader has deleted a command that its snapshot does not cover.",
     },
   },
   "logs match": {
@@ -160,7 +160,7 @@ export const raftLog: Lessons = {
     fault: {
       entry: "raft-log, a log forgotten",
       story:
-        "Process 1 leads in term 1, and commits its first entry because process 3 has acknowledged it. But process 3 has restarted with an empty disk, and so it votes for process 2, whose log is empty. Process 2 leads in term 2 without the committed entry.",
+        "Process 1 leads in term 1 and commits its first entry because process 3 has acknowledged it. But process 3 has restarted with an empty disk, and so it votes for process 2, whose log is empty. Process 2 leads in term 2 without the committed entry.",
     },
   },
   "state machines agree": {
@@ -177,12 +177,12 @@ export const raftLog: Lessons = {
       entry: "raft-log, lost message",
       parameters: conflictingLogs,
       story:
-        "At position 1, process 3 begins with an entry of term 1, and the others with one of term 2. Process 1 wins term 3 and commits its log with process 2, while its `AppendEntries` to process 3 is lost. Process 3 refuses the next heartbeat but uses its commit index, and so commits another entry at position 1 than the leader has.",
+        "At position 1, process 3 begins with an entry of term 1, and the others with one of term 2. Process 1 wins term 3 and commits its log with process 2, while its `AppendEntries` to process 3 is lost. Process 3 refuses the next heartbeat but uses its commit index, so its committed entry at position 1 differs from the leader's.",
     },
     fault: {
       entry: "raft-log, a log forgotten",
       story:
-        "Process 1 commits an entry of term 1 at position 1 with the acknowledgement of process 3, which loses its disk. Process 3 then elects process 2 in term 2, and stores its entry at the same position. Process 2 commits it, so two different entries are committed at position 1.",
+        "Process 1 commits an entry of term 1 at position 1 with the acknowledgement of process 3, which loses its disk. Process 3 then elects process 2 in term 2 and stores its entry at the same position. Process 2 commits it, so two different entries are committed at position 1.",
     },
   },
   "majorities meet across a change": {
@@ -198,7 +198,7 @@ export const raftLog: Lessons = {
       entry: "raft-log, single change of one and two",
       parameters: { voters: [1, 2] },
       story:
-        "Process 1 leads, and first removes process 2, so that it is the only voter. It is then asked to make process 2 the only voter, and appends this as one change once process 2 has caught up. Process 1 alone is a majority before this change, and process 2 alone after it, so the two do not overlap.",
+        "Process 1 leads, and first removes process 2, so that it is the only voter. It is then asked to make process 2 the only voter and appends this as one change once process 2 has caught up. Process 1 alone is a majority before this change, and process 2 alone after it, so the two do not overlap.",
     },
   },
   "new voters have caught up": {
@@ -215,7 +215,7 @@ export const raftLog: Lessons = {
       replace: ["  if (joining.some((process) => matchIndex[process]! < upTo)) return leader;\n", ""],
       entry: "raft-log, single change of one and two",
       story:
-        "Process 1 is the only voter, elects itself, and commits its first entry. It is asked to add process 2, and does so at once, although the log of process 2 is empty. Nothing more can be committed until the new voter has caught up.",
+        "Process 1 is the only voter, elects itself, and commits its first entry. It is asked to add process 2 and does so at once, although the log of process 2 is empty. Nothing more can be committed until the new voter has caught up.",
     },
   },
   "a leader commits before it changes who votes": {
@@ -226,7 +226,7 @@ export const raftLog: Lessons = {
       replace: ["(change > 1 || !hasCommittedOfItsTerm(leader))", "change > 1"],
       entry: "raft-log, single change",
       story:
-        "Process 1 wins term 1, and appends its empty entry. Before process 2 has acknowledged it, process 1 is asked to leave the voters, and appends that configuration. It has changed who votes while no entry of its term is committed.",
+        "Process 1 wins term 1 and appends its empty entry. Before process 2 has acknowledged it, process 1 is asked to leave the voters and appends that configuration. It has changed who votes while no entry of its term is committed.",
     },
   },
 };

@@ -29,7 +29,7 @@ export const raftProduction: Lessons = {
     fault: {
       entry: "raft-production, amnesia",
       story:
-        "Process 2 votes for process 1 in term 1, and restarts with an empty disk. Process 3 has heard nothing yet, and gets first a pre-vote and then a vote from process 2. Processes 1 and 3 both lead in term 1.",
+        "Process 2 votes for process 1 in term 1 and restarts with an empty disk. Process 3 has heard nothing yet and gets first a pre-vote and then a vote from process 2. Processes 1 and 3 both lead in term 1.",
     },
   },
   "followers agree": {
@@ -40,14 +40,14 @@ export const raftProduction: Lessons = {
       ],
     },
     change: {
-      suppose: "Suppose that a process that enters a later term takes the sender of the message for its leader.",
+      suppose: "Suppose that a process that enters a later term treats the sender of the message as its leader.",
       in: "enterTerm",
       replace: ["}, null, heard)", "}, received.from, heard)"],
       entry: "raft-production, calm",
       scenario: { nodes: 4, timing: "asynchronous", bounds: { term: 1 } },
       parameters: { preVote: false },
       story:
-        "In a cluster of four, processes 1 and 3 both stand in term 1. Process 2 is asked by process 1, and process 4 by process 3. They now name different leaders, although nobody has won.",
+        "In a cluster of four, processes 1 and 3 both become candidates in term 1. Process 2 is asked by process 1, and process 4 by process 3. They now name different leaders, although nobody has won.",
     },
     fault: {
       entry: "raft-production, amnesia",
@@ -78,7 +78,7 @@ export const raftProduction: Lessons = {
     fault: {
       entry: "raft-production, lost write",
       story:
-        "Process 1 gets a pre-vote, and begins term 1. It crashes, and its disk has lost that write, so it is back in term 0.",
+        "Process 1 gets a pre-vote and begins term 1. It crashes, and its disk has lost that write, so it is back in term 0.",
     },
   },
   "one vote per term": {
@@ -97,12 +97,12 @@ export const raftProduction: Lessons = {
       entry: "raft-production, calm",
       scenario: { nodes: 2, timing: "asynchronous", bounds: { term: 1 } },
       story:
-        "Two processes both stand in term 1, and each votes for itself. Process 1 times out and asks for pre-votes, still in term 1. Its vote is free again, so it gives a second one to process 2.",
+        "Two processes both become candidates in term 1, and each votes for itself. Process 1 times out and asks for pre-votes, still in term 1. Its vote is free again, so it gives a second one to process 2.",
     },
     fault: {
       entry: "raft-production, amnesia",
       story:
-        "Process 2 votes for itself in term 1, and restarts with an empty disk. Then process 1 stands in the same term, and process 2 votes for it too.",
+        "Process 2 votes for itself in term 1 and restarts with an empty disk. Then process 1 becomes a candidate in the same term, and process 2 votes for it too.",
     },
   },
   "leaders were elected by voters": {
@@ -127,7 +127,7 @@ export const raftProduction: Lessons = {
       ],
       entry: "raft-production, calm",
       story:
-        "Processes 1 and 3 both stand in term 1. Process 2 votes for process 1, and refuses process 3. Process 3 counts the refusal, and leads with no vote but its own.",
+        "Processes 1 and 3 both become candidates in term 1. Process 2 votes for process 1 and refuses process 3. Process 3 counts the refusal and leads with no vote but its own.",
     },
   },
   "a pre-vote changes no term": {
@@ -142,7 +142,7 @@ export const raftProduction: Lessons = {
       replace: ['"RequestPreVote", term,', '"RequestPreVote", term: term + 1,'],
       entry: "raft-production, calm",
       story:
-        "Process 1 is in term 0, and asks for a pre-vote with term 1. Process 2 enters term 1, in which nobody has stood for election.",
+        "Process 1 is in term 0 and asks for a pre-vote with term 1. Process 2 enters term 1, which has never had a candidate.",
     },
   },
   "no term without pre-votes": {
@@ -156,7 +156,7 @@ export const raftProduction: Lessons = {
       replace: ["  if (!isQuorum(votersOf(cluster), preVotes)) return [{ ...asking, preVotes }];\n", ""],
       entry: "raft-production (pre-vote; voters)",
       story:
-        "The election timer of process 1 runs out. It counts its own pre-vote and begins term 1, without having asked anybody.",
+        "The election timer of process 1 fires. It counts its own pre-vote and begins term 1, without having asked anybody.",
     },
   },
   "who heard from a leader votes for nobody else": {
@@ -176,7 +176,7 @@ export const raftProduction: Lessons = {
       entry: "raft-production (check-quorum; voters)",
       scenario: { losses: 0, timing: "asynchronous" },
       story:
-        "Process 1 leads in term 1, and process 2 has just heard its heartbeat. The heartbeat to process 3 is slow, so process 3 stands in term 2. Process 2 leaves its healthy leader, and votes for process 3.",
+        "Process 1 leads in term 1, and process 2 has just heard its heartbeat. The heartbeat to process 3 is slow, so process 3 becomes a candidate in term 2. Process 2 leaves its healthy leader and votes for process 3.",
     },
   },
   "a learner votes or leads, or a witness leads": {
@@ -192,7 +192,7 @@ export const raftProduction: Lessons = {
       suppose: "Suppose that neither side of a transfer asks whether the chosen process may lead.",
       exhibit: "learner-told-to-lead",
       story:
-        "Process 1 leads, and is asked to hand over to process 3, which is a learner. Process 3 obeys the `TimeoutNow`: it stands in term 2, and votes for itself.",
+        "Process 1 leads and is asked to transfer leadership to process 3, which is a learner. Process 3 obeys the `TimeoutNow`: it becomes a candidate in term 2 and votes for itself.",
     },
   },
   "a lease read is never stale": {
@@ -208,15 +208,15 @@ export const raftProduction: Lessons = {
       "gives up its lease": [["handOver", '"given up"']],
     },
     change: {
-      suppose: "Suppose that a leader keeps its lease when it hands over.",
+      suppose: "Suppose that a leader keeps its lease when it transfers leadership.",
       exhibit: "lease-kept-in-a-transfer",
       story:
-        "Process 1 leads, and tells process 2 to take over. An answer to its heartbeat then gives process 1 the lease, while process 2 wins term 2 with the vote of process 3. Process 1 would still answer reads by itself, and miss what the new leader writes.",
+        "Process 1 leads and tells process 2 to take over. An answer to its heartbeat then gives process 1 the lease, while process 2 wins term 2 with the vote of process 3. Process 1 would still answer reads by itself, and miss what the new leader writes.",
     },
     fault: {
       entry: "raft-production (lease; a slow network)",
       story:
-        "Process 2 answers the heartbeat of process 1, which now holds its lease. In this scenario a timer can run out at any moment, and the election timer of process 2 does so at once. Process 2 wins term 2 with the vote of process 3 before the lease has ended.",
+        "Process 2 answers the heartbeat of process 1, which now holds its lease. In this scenario a timer can fire at any moment, and the election timer of process 2 does so at once. Process 2 wins term 2 with the vote of process 3 before the lease has ended.",
     },
   },
   "whom a majority hears is not deposed": {
@@ -234,7 +234,7 @@ export const raftProduction: Lessons = {
       scenario: { nodes: 2 },
       entry: "raft-production, calm",
       story:
-        "In a cluster of two, process 1 leads, and process 2 answers every heartbeat. Three ticks after the election, process 1 steps down all the same.",
+        "In a cluster of two, process 1 leads, and process 2 answers every heartbeat. Three ticks after the election, process 1 steps down anyway.",
     },
     fault: {
       entry: "raft-production, late messages",
@@ -253,21 +253,21 @@ export const raftProduction: Lessons = {
     fault: {
       entry: "raft-production (pre-vote, check-quorum; a chain led from its end)",
       story:
-        "Four processes form a chain, and the leader at its end steps down, since it reaches no majority. Processes 2 and 3 then stand in the same tick, and each gets two of the four votes. If their timers always draw the same duration, every term ends in this tie.",
+        "Four processes form a chain, and the leader at its end steps down, since it reaches no majority. Processes 2 and 3 then become candidates in the same tick, and each gets two of the four votes. If their timeouts are always equal, every term ends in this tie.",
     },
   },
   "a majority can follow a leader again": {
     fault: {
       entry: "raft-production (pre-vote; a chain led from its end)",
       story:
-        "Four processes form a chain, and the leader at its end reaches only process 2. Without the check of the quorum it never steps down, so process 2 keeps refusing pre-votes to the others. Once processes 3 and 4 have stopped following, neither side can ever have three of the four.",
+        "Four processes form a chain, and the leader at its end reaches only process 2. Without the quorum check it never steps down, so process 2 keeps refusing pre-votes to the others. Once processes 3 and 4 have stopped following, neither side can ever have three of the four.",
     },
   },
   "a transfer ends": {
     paper: "Ongaro's thesis calls this leadership transfer (section 3.10).",
     lines: {
       "sets the timer": [["handOver", "transferee: to", '"TimeoutNow"', "setTimer"]],
-      "the timer runs out": [["step", 'timeout("transfer")', 'receive("TimeoutNow")']],
+      "the timer fires": [["step", 'timeout("transfer")', 'receive("TimeoutNow")']],
     },
     change: {
       suppose: "Suppose that the leader sets no timer for the transfer.",
@@ -275,7 +275,7 @@ export const raftProduction: Lessons = {
       replace: ['    setTimer("transfer"),\n', ""],
       entry: "raft-production (transfer; a lost message)",
       story:
-        "Process 1 tells process 2 to take over, and this `TimeoutNow` is lost. Process 1 goes on sending heartbeats, so nobody begins an election. It waits for process 2 forever, and would refuse any further transfer.",
+        "Process 1 tells process 2 to take over, and this `TimeoutNow` is lost. Process 1 goes on sending heartbeats, so nobody begins an election. It waits for process 2 forever and would refuse any further transfer.",
     },
   },
   "a transfer is given up cleanly": {
@@ -297,12 +297,12 @@ export const raftProduction: Lessons = {
       replace: [" && state.leader !== from", ""],
       entry: "raft-production (a leader stands anew)",
       story:
-        "Process 1 resigns, and asks for pre-votes three ticks later. The timer `silence` of process 2 has not run out yet, so process 2 refuses. It protects the lead of the very process that is asking.",
+        "Process 1 resigns and asks for pre-votes three ticks later. The timer `silence` of process 2 has not fired yet, so process 2 refuses. It protects the leadership of the same process that is asking.",
     },
     fault: {
       entry: "raft-production (strict followers; a leader stands anew)",
       story:
-        "This scenario does not run our reducer, but one that lacks the exception, as in the change above. Process 1 resigns and stands again, and process 2 refuses its pre-vote.",
+        "This scenario does not run our reducer, but one that lacks the exception, as in the change above. Process 1 resigns and campaigns again, and process 2 refuses its pre-vote.",
     },
   },
   "one leads again and again": {
@@ -330,7 +330,7 @@ export const raftProduction: Lessons = {
     fault: {
       entry: "raft-production (lease; a voter returns, and its leader stands anew)",
       story:
-        "Process 3 elects process 1, and crashes. Process 1 resigns, and asks for pre-votes again. Process 3 has just restarted, so it must assume that some leader's lease depends on it, and refuses.",
+        "Process 3 elects process 1 and crashes. Process 1 resigns and asks for pre-votes again. Process 3 has just restarted, so it must assume that some leader's lease depends on it, and refuses.",
     },
   },
 };
@@ -341,7 +341,7 @@ export const raftWithPriorities: Lessons = {
     fault: {
       entry: "raft-production (priorities), paused process",
       story:
-        "Process 2 is paused while the votes for its term 1 are on their way. The other two hear no heartbeat, and elect process 1 in term 2. Process 2 wakes up, counts an old vote, and leads in term 1 beside it.",
+        "Process 2 is paused while the votes for its term 1 are on their way. The other two hear no heartbeat and elect process 1 in term 2. Process 2 wakes up, counts an old vote and becomes a second leader, in term 1.",
     },
   },
 };

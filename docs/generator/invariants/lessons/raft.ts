@@ -19,7 +19,7 @@ export const raft: Lessons = {
     fault: {
       entry: "raft, amnesia",
       story:
-        "Processes 1 and 3 both stand in term 1, and process 2 votes for process 1. Process 2 then restarts with an empty disk, so it has forgotten this vote, and votes for process 3 as well. Both candidates lead in term 1.",
+        "Processes 1 and 3 both become candidates in term 1, and process 2 votes for process 1. Process 2 then restarts with an empty disk, so it has forgotten this vote and votes for process 3 as well. Both candidates lead in term 1.",
     },
   },
   "followers agree": {
@@ -31,7 +31,7 @@ export const raft: Lessons = {
       suppose: "Suppose that a process accepts a heartbeat of an earlier term.",
       exhibit: "stale-leader",
       story:
-        "Process 1 wins term 1, but its heartbeat is slow. Process 3 has already voted for process 2 in term 2 when the heartbeat arrives, and so it takes process 1 for the leader of term 2. The real leader of term 2 is process 2.",
+        "Process 1 wins term 1, but its heartbeat is slow. Process 3 has already voted for process 2 in term 2 when the heartbeat arrives, and so it names process 1 as the leader of term 2. The real leader of term 2 is process 2.",
     },
     fault: {
       entry: "raft, amnesia",
@@ -53,12 +53,12 @@ export const raft: Lessons = {
       suppose: "Suppose that a process does not read its term from the disk.",
       exhibit: "term-not-durable",
       story:
-        "Process 1 stands for election in term 1, and crashes. Its disk says term 1, but it will start in term 0, and go through term 1 a second time.",
+        "Process 1 becomes a candidate in term 1 and crashes. Its disk says term 1, but it will start in term 0 and go through term 1 a second time.",
     },
     fault: {
       entry: "raft, amnesia",
       story:
-        "Process 1 stands for election in term 1, and crashes. It restarts with an empty disk, and is back in term 0.",
+        "Process 1 becomes a candidate in term 1 and crashes. It restarts with an empty disk and is back in term 0.",
     },
   },
   "one vote per term": {
@@ -78,12 +78,12 @@ export const raft: Lessons = {
       replace: ["=> ({ term, votedFor, log })", "=> ({ term, votedFor: null, log })"],
       entry: "raft, crash and return",
       story:
-        "Process 1 votes for itself in term 1, and restarts. It remembers the term, but not the vote. So it gives a second vote of term 1 to process 2.",
+        "Process 1 votes for itself in term 1 and restarts. It remembers the term, but not the vote. So it gives a second vote of term 1 to process 2.",
     },
     fault: {
       entry: "raft, amnesia",
       story:
-        "Process 1 votes for itself in term 1, and restarts with an empty disk. Then the request of process 2 arrives, and process 1 votes in term 1 again.",
+        "Process 1 votes for itself in term 1 and restarts with an empty disk. Then the request of process 2 arrives, and process 1 votes in term 1 again.",
     },
   },
   "leaders were elected": {
@@ -99,7 +99,7 @@ export const raft: Lessons = {
       suppose: "Suppose that a candidate counts a vote from an earlier term.",
       exhibit: "stale-vote",
       story:
-        "Process 2 votes for process 1 in term 1, but the answer is slow. Process 1 times out, begins term 2, and then counts the old answer. It leads in term 2, in which only it has voted.",
+        "Process 2 votes for process 1 in term 1, but the answer is slow. Process 1 times out, begins term 2 and then counts the old answer. It leads in term 2, in which only it has voted.",
     },
   },
   "leaders are up to date": {
@@ -113,7 +113,7 @@ export const raft: Lessons = {
       entry: "raft, calm",
       parameters: { log: { 2: { term: 1, index: 2 }, 3: { term: 1, index: 2 }, 1: { term: 1, index: 1 } } },
       story:
-        "Processes 2 and 3 have two entries in their logs, and process 1 has only the first. Process 1 times out first, and wins with the vote of process 2. The new leader lacks an entry that a majority has stored.",
+        "Processes 2 and 3 have two entries in their logs, and process 1 has only the first. Process 1 times out first and wins with the vote of process 2. The new leader lacks an entry that a majority has stored.",
     },
   },
   "at most one leads": {
@@ -131,7 +131,7 @@ export const raft: Lessons = {
       replace: ['    setTimer("election"),\n', ""],
       entry: "raft, calm",
       story:
-        "Process 1 wins term 1, and its heartbeats arrive in time. Three ticks later, process 2 stands for election all the same, and wins term 2 with the vote of process 3. Process 1 has not heard of term 2 yet, so both lead.",
+        "Process 1 wins term 1, and its heartbeats arrive in time. Three ticks later, process 2 still starts an election and wins term 2 with the vote of process 3. Process 1 has not heard of term 2 yet, so both lead.",
     },
     fault: {
       entry: "raft, partition",
@@ -143,7 +143,7 @@ export const raft: Lessons = {
     fault: {
       entry: "raft, timers that run out at any moment",
       story:
-        "Process 1 stands for election, and both others vote for it. Its timer runs out before their votes arrive, so it begins the next term, in which these votes no longer count. Every later candidate also leaves its term too early, and nobody ever leads.",
+        "Process 1 becomes a candidate, and both others vote for it. Its timer fires before their votes arrive, so it begins the next term, in which these votes no longer count. Every later candidate also leaves its term too early, and nobody ever leads.",
     },
   },
 };

@@ -23,7 +23,7 @@ export const recordLease: Lessons = {
     fault: {
       entry: "record-lease, lost write",
       story:
-        "Processes 2 and 3 both read the free record. The store confirms the write of process 2, and restarts without it. The record looks unchanged, so the write of process 3 succeeds too, and both lead in epoch 1.",
+        "Processes 2 and 3 both read the free record. The store confirms the write of process 2 and restarts without it. The record looks unchanged, so the write of process 3 succeeds too, and both lead in epoch 1.",
     },
   },
   "at most one leads": {
@@ -47,12 +47,12 @@ export const recordLease: Lessons = {
       replace: ["lease: 6", "lease: 4"],
       entry: "record-lease, partition",
       story:
-        "Process 2 leads, and then the store is cut off for four ticks, so no renewal arrives. The tenure of process 2 and the wait of process 3 end in the same tick. Process 3 acts first, and leads in epoch 2 before process 2 has stopped.",
+        "Process 2 leads, and then the store is cut off for four ticks, so no renewal arrives. The tenure of process 2 and the wait of process 3 end in the same tick. Process 3 acts first and leads in epoch 2 before process 2 has stopped.",
     },
     fault: {
       entry: "record-lease, amnesia",
       story:
-        "The store confirms the write of process 2, and then loses its disk. Process 3 had read the free record, and the record is free again, so its write succeeds without any wait. Both processes lead.",
+        "The store confirms the write of process 2 and then loses its disk. Process 3 had read the free record, and the record is free again, so its write succeeds without any wait. Both processes lead.",
     },
   },
   "leaders were written": {
@@ -97,7 +97,7 @@ export const recordLease: Lessons = {
       replace: ["epoch: epoch + 1", "epoch"],
       entry: "record-lease, paused process",
       story:
-        "Process 2 takes the record in epoch 0, and is paused. After a lease, process 3 takes the record, also in epoch 0. The store now names process 3 as the leader of this epoch, and process 2 names itself.",
+        "Process 2 takes the record in epoch 0 and is paused. After a lease, process 3 takes the record, also in epoch 0. The store now names process 3 as the leader of this epoch, and process 2 names itself.",
     },
     fault: {
       entry: "record-lease, amnesia",

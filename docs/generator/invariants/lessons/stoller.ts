@@ -27,7 +27,7 @@ export const stoller: Lessons = {
       replace: ["election === message.election", "election !== null"],
       entry: "stoller, crash and return",
       story:
-        "Process 3 crashes, and process 2 wins election 4, but its `Leader` message is slow. Process 3 has restarted and halted process 1 for election 8 when the message arrives, so process 1 takes process 2 for the winner of election 8. The real winner of election 8 is process 3.",
+        "Process 3 crashes, and process 2 wins election 4, but its `Leader` message is slow. Process 3 has restarted and halted process 1 for election 8 when the message arrives, so process 1 mistakes process 2 for the winner of election 8. The real winner of election 8 is process 3.",
     },
   },
   "at most one leads": {
@@ -65,7 +65,7 @@ export const stoller: Lessons = {
       replace: ['[P._, receive("AreYouUp"', '[{ role: "leader" }, receive("AreYouUp"'],
       entry: "stoller, leader crash",
       story:
-        "No process leads yet, so none answers process 1. Process 2 crashes, and process 3 waits a tick for it before it would halt process 1. The timer of process 1 runs out first, and it leads although process 3 is up.",
+        "No process leads yet, so none answers process 1. Process 2 crashes, and process 3 waits a tick for it before it would halt process 1. The timer of process 1 fires first, and it leads although process 3 is up.",
     },
     fault: {
       entry: "stoller, late messages",
@@ -81,12 +81,12 @@ export const stoller: Lessons = {
     },
     change: {
       suppose:
-        "Suppose that a follower works out its leader from the number of the election, and takes the wrong part of that number.",
+        "Suppose that a follower works out its leader from the number of the election and takes the wrong part of that number.",
       in: "step",
       replace: ["leader: from,", "leader: Math.floor(election / cluster.processes.length),"],
       entry: "stoller, calm",
       story:
-        "Process 3 wins election 5, and tells process 2. Process 2 divides 5 by 3 and gets 1, which is the winner's count and not its position. So it follows process 1, which is lower.",
+        "Process 3 wins election 5 and tells process 2. Process 2 divides 5 by 3 and gets 1, which is the winner's count and not its position. So it follows process 1, which is lower.",
     },
   },
   "epochs never go back": {

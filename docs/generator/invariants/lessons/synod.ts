@@ -12,7 +12,7 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
         replace: ["highest?.value ?? self", "self"],
         ...slow,
         story:
-          "Processes 1 and 2 accept the value 1 in ballot 1, so it is chosen. Process 2 then begins ballot 2, and proposes the value 2 although process 1 reports the value 1. Both accept this proposal as well, so two values are chosen.",
+          "Processes 1 and 2 accept the value 1 in ballot 1, so it is chosen. Process 2 then begins ballot 2 and proposes the value 2 although process 1 reports the value 1. Both accept this proposal as well, so two values are chosen.",
       },
     },
     validity: {
@@ -69,7 +69,7 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
         replace: ['"promise", ballot, accepted }', '"promise", ballot, accepted: null }'],
         ...slow,
         story:
-          "Process 1 accepts its own value 1 in ballot 1, and then promises ballot 2 without reporting it. So process 2 proposes the value 2. When process 3 accepts the proposal of ballot 1, the value 1 is chosen, although a higher ballot has another value.",
+          "Process 1 accepts its own value 1 in ballot 1 and then promises ballot 2 without reporting it. So process 2 proposes the value 2. When process 3 accepts the proposal of ballot 1, the value 1 is chosen, although a higher ballot has another value.",
       },
     },
     "proposals obey the rule": {
@@ -113,7 +113,7 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
         entry: `${row}, calm`,
         scenario: { ...slow.scenario, nodes: 2, bounds: { ...bounds, ballot: 3 } },
         story:
-          "Process 2 accepts the proposal of process 1 in ballot 1, but its answer is slow. Process 1 proposes again in ballot 3, and then counts the old answer. It learns that the proposal of ballot 3 is chosen, although only process 1 has accepted it.",
+          "Process 2 accepts the proposal of process 1 in ballot 1, but its answer is slow. Process 1 proposes again in ballot 3 and then counts the old answer. It learns that the proposal of ballot 3 is chosen, although only process 1 has accepted it.",
       },
     },
     "promises are kept": {
@@ -125,7 +125,7 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
         replace: ["  if (ballot < acceptor.promised) return [acceptor];\n", ""],
         ...slow,
         story:
-          "Process 2 promises ballot 1, and then begins ballot 2, which it promises to itself. The proposal of ballot 1 arrives afterwards, and process 2 accepts it against its higher promise.",
+          "Process 2 promises ballot 1 and then begins ballot 2, which it promises to itself. The proposal of ballot 1 arrives afterwards, and process 2 accepts it against its higher promise.",
       },
     },
     "promises never go back": {
@@ -148,7 +148,7 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
       fault: {
         entry: `${row}, lost write`,
         story:
-          "Process 3 begins ballot 3, and promises it to itself. It crashes, and its disk has lost this write, so its promise falls from 3 to 0.",
+          "Process 3 begins ballot 3 and promises it to itself. It crashes, and its disk has lost this write, so its promise falls from 3 to 0.",
       },
     },
     "what is learned stays learned": {
@@ -173,12 +173,12 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
     "followers agree": {
       lines: { "names as the leader": [["synod", "leadership:"]] },
       change: {
-        suppose: "Suppose that a process takes the sender of `chosen` for the chosen process.",
+        suppose: "Suppose that a process mistakes the sender of `chosen` for the chosen process.",
         in: "synod/step",
         replace: ["{ message }]) => learn(message)", "{ from, message }]) => learn({ ...message, value: from })"],
         ...slow,
         story:
-          "Process 2 adopts the value 1 from the promise of process 1, and gets it chosen in ballot 2. It announces the result, and process 1 takes the sender for the winner. Now process 2 names process 1 as the leader, and process 1 names process 2.",
+          "Process 2 adopts the value 1 from the promise of process 1 and gets it chosen in ballot 2. It announces the result, and process 1 mistakes the sender for the winner. Now process 2 names process 1 as the leader, and process 1 names process 2.",
       },
     },
   };
@@ -194,7 +194,7 @@ export const synod: Lessons = {
     fault: {
       entry: "synod, quorums that do not meet",
       story:
-        "Here process 1 alone is a quorum, and processes 2 and 3 are another. Process 1 chooses the value 1 by itself in ballot 1. The other two have not heard of it, and choose the value 2 in ballot 2.",
+        "Here process 1 alone is a quorum, and processes 2 and 3 are another. Process 1 chooses the value 1 by itself in ballot 1. The other two have not heard of it and choose the value 2 in ballot 2.",
     },
   },
   "one value per ballot": {
@@ -202,7 +202,7 @@ export const synod: Lessons = {
     fault: {
       entry: "synod, amnesia in a slow network",
       story:
-        "Process 2 proposes the value 2 in ballot 2, restarts with an empty disk, and begins ballot 2 again. This time process 1 answers, and reports the value 1 from ballot 1. Process 2 must adopt it, so ballot 2 has two values.",
+        "Process 2 proposes the value 2 in ballot 2, restarts with an empty disk, and begins ballot 2 again. This time process 1 answers and reports the value 1 from ballot 1. Process 2 must adopt it, so ballot 2 has two values.",
     },
   },
   "what is chosen stays chosen": {
@@ -210,7 +210,7 @@ export const synod: Lessons = {
     fault: {
       entry: "synod, quorums that do not meet",
       story:
-        "Process 1 is a quorum by itself, and chooses the value 1 in ballot 1. Processes 2 and 3 are a quorum too, and have no proposal to report. So process 2 proposes the value 2 in the higher ballot 2.",
+        "Process 1 is a quorum by itself and chooses the value 1 in ballot 1. Processes 2 and 3 are a quorum too, and have no proposal to report. So process 2 proposes the value 2 in the higher ballot 2.",
     },
   },
   "proposals obey the rule": {
@@ -218,7 +218,7 @@ export const synod: Lessons = {
     fault: {
       entry: "synod, amnesia in a slow network",
       story:
-        "Process 1 accepts its own value 1 in ballot 1, restarts with an empty disk, and promises ballot 2 with nothing to report. Process 3 accepts the value 1 as well, so every quorum contains a process that has accepted it. Process 2 trusts the empty report, and proposes the value 2.",
+        "Process 1 accepts its own value 1 in ballot 1, restarts with an empty disk, and promises ballot 2 with nothing to report. Process 3 accepts the value 1 as well, so every quorum contains a process that has accepted it. Process 2 trusts the empty report and proposes the value 2.",
     },
   },
   "only what is chosen is learned": {
@@ -234,7 +234,7 @@ export const synod: Lessons = {
     fault: {
       entry: "synod, quorums that do not meet",
       story:
-        "Process 1 is a quorum by itself, and learns the value 1. Process 2 forms the other quorum with process 3, and learns the value 2. So processes 1 and 2 name different leaders.",
+        "Process 1 is a quorum by itself and learns the value 1. Process 2 forms the other quorum with process 3 and learns the value 2. So processes 1 and 2 name different leaders.",
     },
   },
   "at most one leads": {

@@ -11,12 +11,12 @@ export const tokenRing: Lessons = {
       entry: "token-ring, calm",
       scenario: { timing: "asynchronous", bounds: { generation: 3 } },
       story:
-        "Timers run out before any token has arrived, as on a slow network. Process 1 sends generations 1 and 2 in vain, and then leads itself in generation 3. Process 2 has heard nothing, counts in the same way, and also leads in generation 3.",
+        "Timers fire before any token has arrived, as on a slow network. Process 1 sends generations 1 and 2 without an answer, and then leads itself in generation 3. Process 2 has heard nothing, counts in the same way, and also leads in generation 3.",
     },
     fault: {
       entry: "token-ring, amnesia meets amnesia",
       story:
-        "Process 1 gives generation 4 to process 2, which leads with it and crashes. All three processes lose their disks in this run, so process 1 makes generations 1 and 4 again, and nobody corrects it. This time process 3 gets generation 4, and becomes its second leader.",
+        "Process 1 gives generation 4 to process 2, which leads with it and crashes. All three processes lose their disks in this run, so process 1 makes generations 1 and 4 again, and nobody corrects it. This time process 3 gets generation 4 and becomes its second leader.",
     },
   },
   "a token is given to one": {
@@ -41,7 +41,7 @@ export const tokenRing: Lessons = {
     fault: {
       entry: "token-ring, amnesia meets amnesia",
       story:
-        "Process 1 sends generation 4 to process 2, and then loses its disk. It begins again with generation 1, which process 2 does not take, because it is down. So process 1 makes generation 4 a second time, and sends it to process 3.",
+        "Process 1 sends generation 4 to process 2 and then loses its disk. It begins again with generation 1, which process 2 does not take, because it is down. So process 1 makes generation 4 a second time and sends it to process 3.",
     },
   },
   "one newest token": {
@@ -58,7 +58,7 @@ export const tokenRing: Lessons = {
       entry: "token-ring, calm",
       scenario: { start: "staggered" },
       story:
-        "Process 1 starts, and sends generation 1 to everybody. The newest token is now on its way to three processes at once.",
+        "Process 1 starts and sends generation 1 to everybody. The newest token is now on its way to three processes at once.",
     },
   },
   "epochs never go back": {
@@ -75,7 +75,7 @@ export const tokenRing: Lessons = {
       replace: ["  if (generation < state.generation) return [state];\n", ""],
       entry: "token-ring, partition",
       story:
-        "Process 1 is cut off, and has reached generation 4 when the other two make process 3 the leader of generation 2. The partition heals, and a heartbeat of process 3 arrives. Process 1 follows it, and goes back from generation 4 to 2.",
+        "Process 1 is cut off and has reached generation 4 when the other two make process 3 the leader of generation 2. The partition heals, and a heartbeat of process 3 arrives. Process 1 follows it and goes back from generation 4 to 2.",
     },
     fault: {
       entry: "token-ring, lost write",
@@ -94,7 +94,7 @@ export const tokenRing: Lessons = {
       replace: ['role: "following", generation, leader', 'role: "following", generation: state.generation, leader'],
       entry: "token-ring, partition",
       story:
-        "During a partition, process 3 leads in generation 2, and process 1 in generation 7. When it heals, process 2 hears process 1, and notes it as the leader of generation 2. Process 3 still names itself as the leader of that generation.",
+        "During a partition, process 3 leads in generation 2, and process 1 in generation 7. When it heals, process 2 hears process 1 and notes it as the leader of generation 2. Process 3 still names itself as the leader of that generation.",
     },
   },
   "at most one leads": {
@@ -109,12 +109,12 @@ export const tokenRing: Lessons = {
       replace: ["acknowledgement: 2", "acknowledgement: 1"],
       entry: "token-ring, lost message",
       story:
-        "Process 2 takes the token and leads, but its first heartbeat to process 1 is lost. Before the second one arrives, process 1 skips process 2, and sends a new token to process 3. Now processes 2 and 3 both lead.",
+        "Process 2 takes the token and leads, but its first heartbeat to process 1 is lost. Before the second one arrives, process 1 skips process 2 and sends a new token to process 3. Now processes 2 and 3 both lead.",
     },
     fault: {
       entry: "token-ring, partition",
       story:
-        "Process 2 takes the token of generation 1, and is cut off before anybody hears its heartbeat. Process 1 waits two ticks, and sends generation 4 to process 3. Both lead, and only their generations tell which one is the newer leader.",
+        "Process 2 takes the token of generation 1 and is cut off before anybody hears its heartbeat. Process 1 waits two ticks and sends generation 4 to process 3. Both lead, and only their generations show which one is the newer leader.",
     },
   },
 };
@@ -137,7 +137,7 @@ export const bareTokenRing: Lessons = {
       replace: ["3 + 2", "2 + 2"],
       entry: "token-ring (bare), lost message",
       story:
-        "Process 2 leads, and one of its heartbeats to process 3 is lost. The timer of process 3 runs out just before the next heartbeat, and process 3 sends a new token to process 1. Processes 1 and 2 both lead.",
+        "Process 2 leads, and one of its heartbeats to process 3 is lost. The timer of process 3 fires just before the next heartbeat, and process 3 sends a new token to process 1. Processes 1 and 2 both lead.",
     },
     fault: {
       entry: "token-ring (bare), paused process",
@@ -179,7 +179,7 @@ export const regeneratingTokenRing: Lessons = {
     fault: {
       entry: "token-ring (skip, regenerate), crash and return",
       story:
-        "The leader, process 2, restarts and waits for a leader like everybody else. Its timer runs out in the same tick as that of process 3, so each makes a token. Without generations both tokens count, and processes 1 and 3 both lead.",
+        "The leader, process 2, restarts and waits for a leader like everybody else. Its timer fires in the same tick as that of process 3, so each makes a token. Without generations both tokens count, and processes 1 and 3 both lead.",
     },
   },
 };

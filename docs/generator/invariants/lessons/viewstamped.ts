@@ -22,11 +22,11 @@ export const viewstamped: Lessons = {
       suppose: "Suppose that a recovering process takes part in a view change, with an empty log.",
       exhibit: "vote-without-a-log",
       story:
-        "Process 1 commits its first operation with process 3, while the copy for process 2 is lost. Process 1 restarts without its log and joins view 1, so process 2 begins that view from two empty logs. It writes an operation of its own, and commits it at the same position.",
+        "Process 1 commits its first operation with process 3, while the copy for process 2 is lost. Process 1 restarts without its log and joins view 1, so process 2 begins that view from two empty logs. It writes an operation of its own and commits it at the same position.",
     },
   },
   "one leader per epoch": {
-    lines: { "take turns": [["primaryOf"]], "names no other leader": [["viewstamped", "leadership:"]] },
+    lines: { "take turns": [["primaryOf"]], "names only the primary": [["viewstamped", "leadership:"]] },
     change: {
       ...keepsOldPrimary,
       entry: "viewstamped, slow network",
@@ -40,7 +40,7 @@ export const viewstamped: Lessons = {
       ...keepsOldPrimary,
       entry: "viewstamped, leader crash",
       story:
-        "Process 1, the primary of view 0, crashes, and the others change to view 1. Process 2 begins that view and names itself. Process 3 is in view 1 too, but has no `StartView` of it yet, and still names process 1.",
+        "Process 1, the primary of view 0, crashes, and the others change to view 1. Process 2 begins that view and names itself. Process 3 is in view 1 too, but has no `StartView` of it yet and still names process 1.",
     },
   },
   "epochs never go back": {
@@ -62,7 +62,7 @@ export const viewstamped: Lessons = {
       replace: [" || view < state.view", ""],
       entry: "viewstamped, slow network",
       story:
-        "The first message of the primary is slow, so process 2 times out and enters view 1. Then the `StartView` of view 0 arrives, and takes it back to view 0.",
+        "The first message of the primary is slow, so process 2 times out and enters view 1. Then the `StartView` of view 0 arrives and takes it back to view 0.",
     },
   },
   "leaders have what is committed": {
@@ -109,7 +109,7 @@ export const viewstamped: Lessons = {
       replace: ["hasMajority(cluster, state.joined)", "hasMajority(cluster, cluster.processes)"],
       entry: "viewstamped, slow network",
       story:
-        "Process 2 hears nothing, and asks for view 1. It times out again before any process has joined it, and asks for view 2. The other two are still in view 0, so no majority has reached view 1.",
+        "Process 2 hears nothing and asks for view 1. It times out again before any process has joined it, and asks for view 2. The other two are still in view 0, so no majority has reached view 1.",
     },
   },
   "recovered processes are up to date": {
@@ -128,7 +128,7 @@ export const viewstamped: Lessons = {
       replace: ["...found", "operations: [], committed: 0"],
       entry: "viewstamped, two crashes",
       story:
-        "Process 1 commits an operation in view 0 and crashes, and process 3 crashes during the change to view 1. Both restart, and get the log from process 2, the new primary, but discard it. So process 3, which crashed in view 1, takes part again without the operation that was committed in view 0.",
+        "Process 1 commits an operation in view 0 and crashes, and process 3 crashes during the change to view 1. Both restart and get the log from process 2, the new primary, but discard it. So process 3, which crashed in view 1, takes part again without the operation that was committed in view 0.",
     },
   },
   "nobody is deposed": {
@@ -146,7 +146,7 @@ export const viewstamped: Lessons = {
       replace: ['    setTimer("progress"),\n', ""],
       entry: "viewstamped, calm",
       story:
-        "Process 1 leads in view 0, and its heartbeats arrive in time. After three ticks, process 2 asks for view 1 all the same. Process 1 joins the view change, and so stops leading although nothing has failed.",
+        "Process 1 leads in view 0, and its heartbeats arrive in time. After three ticks, process 2 asks for view 1 anyway. Process 1 joins the view change, and so stops leading although nothing has failed.",
     },
     fault: {
       entry: "viewstamped, paused process",

@@ -21,12 +21,12 @@ export const voters: Lessons = {
       ],
       entry: "voters, pause in a removal",
       story:
-        "Process 1 has the list of one, so its own vote is enough in term 1. Process 2 still has the list of three, and wins the same term with the vote of process 3.",
+        "Process 1 has the list of one, so its own vote is enough in term 1. Process 2 still has the list of three and wins the same term with the vote of process 3.",
     },
     fault: {
       entry: "voters, founding apart",
       story:
-        "The only voter hears the floor of the two newcomers, but is cut off before they hear its roster. It elects itself in epoch 11. The newcomers take it for stopped, and found a second cluster in the same epoch.",
+        "The only voter hears the floor of the two newcomers, but is cut off before they hear its roster. It elects itself in epoch 11. The newcomers suspect that it has stopped, and bootstrap a second cluster in the same epoch.",
     },
   },
   "epochs rise": {
@@ -43,7 +43,7 @@ export const voters: Lessons = {
       entry: "voters, lost file of two",
       parameters: { updated: [2] },
       story:
-        "Process 1 leads in epoch 1, and comes back with an empty disk. It learns from process 2 that it is the only voter. It ignores its clock, and leads in epoch 1 again.",
+        "Process 1 leads in epoch 1, and comes back with an empty disk. It learns from process 2 that it is the only voter. It ignores its clock and leads in epoch 1 again.",
     },
     fault: {
       entry: "voters, pause in a removal",
@@ -64,12 +64,12 @@ export const voters: Lessons = {
       suppose: "Suppose that processes with different lists ignore each other, as they did up to version 0.3.0.",
       exhibit: "voters-from-the-options",
       story:
-        "Process 1 has the list of one, and elects itself. Processes 2 and 3 have the list of three, and never learn its roster. They found a second cluster, and process 2 leads it.",
+        "Process 1 has the list of one and elects itself. Processes 2 and 3 have the list of three, and never learn its roster. They bootstrap a second cluster, and process 2 leads it.",
     },
     fault: {
       entry: "voters, override in a partition",
       story:
-        "Process 1 has the list of one, and is cut off from the two removed processes. They are still a majority of the roster, and elect process 2. Process 1 takes them for stopped, overrides the roster, and leads in an epoch from its clock.",
+        "Process 1 has the list of one and is cut off from the two removed processes. They are still a majority of the roster and elect process 2. Process 1 suspects that they have stopped, overrides the roster, and leads in an epoch from its clock.",
     },
   },
   "a change ends": {
@@ -83,7 +83,7 @@ export const voters: Lessons = {
       replace: ["findLastResort(cluster, before)", "null"],
       entry: "voters, stop of all",
       story:
-        "Process 1 has the list of one, but its roster still names three voters. It asks the two stopped processes for their pre-votes again and again, and never leads.",
+        "Process 1 has the list of one, but its roster still names three voters. It repeatedly asks the two stopped processes for their pre-votes and never leads.",
     },
   },
 };

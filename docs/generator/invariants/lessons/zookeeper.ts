@@ -13,7 +13,7 @@ export const zookeeper: Lessons = {
       replace: ["  if (!isQuorum(cluster.processes, next.followers)) return [next];\n", ""],
       entry: "zookeeper, partition",
       story:
-        "Process 3 is elected, and leads in epoch 1 as soon as process 1 connects. A partition cuts it off before any other process has heard of that epoch. The other two elect process 2, which therefore chooses epoch 1 as well, and leads in it.",
+        "Process 3 is elected and leads in epoch 1 as soon as process 1 connects. A partition cuts it off before any other process has heard of that epoch. The other two elect process 2, which therefore chooses epoch 1 as well, and leads in it.",
     },
   },
   "followers agree": {
@@ -33,7 +33,7 @@ export const zookeeper: Lessons = {
       replace: [" && state.joined", ""],
       entry: "zookeeper, slow network",
       story:
-        "Process 1 adopts the vote for process 2, which makes a quorum, and settles on it. Process 2 then sees the better vote for process 3, and settles on that. Both are still in epoch 0, and they name different leaders: the votes alone do not make processes agree.",
+        "Process 1 adopts the vote for process 2, which makes a quorum, and settles on it. Process 2 then sees the better vote for process 3 and settles on that. Both are still in epoch 0, and they name different leaders: the votes alone do not make processes agree.",
     },
   },
   "epochs never go back": {
@@ -46,7 +46,7 @@ export const zookeeper: Lessons = {
       "on the disk": [["zookeeper", "const known", "durable: ("]],
     },
     change: {
-      suppose: "Suppose that the disk keeps only the current epoch, which stands in for the accepted one.",
+      suppose: "Suppose that the disk keeps only the current epoch, and uses it as the accepted one too.",
       in: "zookeeper",
       replace: [
         "({ acceptedEpoch, currentEpoch, zxid }) => ({ acceptedEpoch,",
@@ -77,7 +77,7 @@ export const zookeeper: Lessons = {
       replace: ['setTimer("patience"), ', ""],
       entry: "zookeeper, calm",
       story:
-        "Process 3 leads in epoch 1, and its heartbeats arrive in time. After three ticks, both followers look for a leader all the same, and elect process 2. It establishes epoch 2 before process 3 has missed its quorum for three ticks, so both lead.",
+        "Process 3 leads in epoch 1, and its heartbeats arrive in time. After three ticks, both followers look for a leader anyway and elect process 2. It establishes epoch 2 before process 3 has missed its quorum for three ticks, so both lead.",
     },
     fault: {
       entry: "zookeeper, crash and return",
@@ -101,7 +101,7 @@ export const zookeeper: Lessons = {
       replace: ["epoch !== follower.acceptedEpoch", "epoch < follower.acceptedEpoch"],
       entry: "zookeeper, calm",
       story:
-        "Process 3 gets epoch 1 accepted by process 1, and sends `newLeader` to both others. Process 2 has only just begun to follow, and has not been asked to accept that epoch. It makes epoch 1 its current one while its accepted epoch is still 0.",
+        "Process 3 gets epoch 1 accepted by process 1 and sends `newLeader` to both others. Process 2 has only just begun to follow and has not been asked to accept that epoch. It makes epoch 1 its current one while its accepted epoch is still 0.",
     },
   },
   "leaders are most recent": {
@@ -120,7 +120,7 @@ export const zookeeper: Lessons = {
       entry: "zookeeper, slow network",
       parameters: { log: { 1: { epoch: 0, counter: 1 } } },
       story:
-        "Only process 1 has a transaction in its log, but its vote is slow, and process 3 is elected with the vote of process 2. Process 1 joins this leader, and reports its newer log. Process 3 counts the report all the same, and goes on with a quorum in which another log is ahead of its own.",
+        "Only process 1 has a transaction in its log, but its vote is slow, and process 3 is elected with the vote of process 2. Process 1 joins this leader and reports its newer log. Process 3 counts the report anyway and goes on with a quorum in which another log is ahead of its own.",
     },
     fault: {
       entry: "zookeeper, lost write",
@@ -144,12 +144,12 @@ export const zookeeper: Lessons = {
       replace: ['phase: "synchronizing"', 'phase: "established"'],
       entry: "zookeeper, calm",
       story:
-        "Process 3 is elected, and begins to lead when it hears that process 1 has accepted epoch 1. Its `newLeader` has not reached any follower yet. So epoch 1 is the current epoch of only one of the three processes.",
+        "Process 3 is elected and begins to lead when it hears that process 1 has accepted epoch 1. Its `newLeader` has not reached any follower yet. So epoch 1 is the current epoch of only one of the three processes.",
     },
     fault: {
       entry: "zookeeper, lost write",
       story:
-        "Process 1 makes epoch 1 its current one, and acknowledges the `newLeader` of process 3. It crashes, and its disk loses that write. The acknowledgement still arrives, so process 3 begins to lead while both others have the current epoch 0.",
+        "Process 1 makes epoch 1 its current one and acknowledges the `newLeader` of process 3. It crashes, and its disk loses that write. The acknowledgement still arrives, so process 3 begins to lead while both others have the current epoch 0.",
     },
   },
   "leaders stay in their round": {
@@ -164,7 +164,7 @@ export const zookeeper: Lessons = {
       suppose: "Suppose that a process accepts reports of any round that name it as the leader.",
       exhibit: "elected-by-an-earlier-round",
       story:
-        "Process 3 is elected in round 1, but a partition keeps its followers from connecting, so it gives up and begins round 2. The partition heals, and both others answer that they follow it in round 1. Process 3 takes this for its election, and returns to the round that it had left.",
+        "Process 3 is elected in round 1, but a partition keeps its followers from connecting, so it gives up and begins round 2. The partition heals, and both others answer that they follow it in round 1. Process 3 mistakes this for its election and returns to the round that it had left.",
     },
   },
   "everybody finds the leader": {
@@ -189,7 +189,7 @@ export const zookeeper: Lessons = {
     fault: {
       entry: "zookeeper, missing link",
       story:
-        "Processes 2 and 3 have no link, and process 3 leads in epoch 1 with process 1 as its follower. Process 2 asks again and again, and each time process 1 names process 3. One report is no quorum, and the leader can never confirm it, so process 2 looks forever.",
+        "Processes 2 and 3 have no link, and process 3 leads in epoch 1 with process 1 as its follower. Process 2 asks repeatedly, and each time process 1 names process 3. One report is no quorum, and the leader can never confirm it, so process 2 looks forever.",
     },
   },
 };
