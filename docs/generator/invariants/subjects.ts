@@ -142,7 +142,7 @@ async function gatherRow(
   const all = [...row.model.claims, ...further.filter(({ name }) => name !== epochsTellLeadersApart().name)]
     .flatMap((claim) => withWitnesses([claim]))
     .filter((claim, i, claims) => claims.findIndex(({ name }) => name === claim.name) === i)
-    .map((claim) => inOwnWords(addReason(row.id, claim), row));
+    .map((claim) => addReason(row.id, claim));
   const claims = all
     .filter(({ kind }) => kind !== "sometimes")
     .sort((a, b) => Number(b.name === row.promise) - Number(a.name === row.promise));
@@ -168,7 +168,7 @@ async function gatherRow(
   }
   return {
     explored,
-    claims: (await addRecovery(explained, material, findPredicate)).map((one) => place(one, row)),
+    claims: (await addRecovery(explained, material, findPredicate)).map((one) => place({ ...one, claim: inOwnWords(one.claim, row) }, row)),
     examples: all.filter(({ kind }) => kind === "sometimes"),
   };
 }

@@ -107,12 +107,12 @@ export function writePremises(claim: Claim, all: readonly Explored[] = []): stri
 }
 
 /** What a claim needs in order to apply. That a claim about epochs needs epochs goes without saying. */
-function findNeeds({ needs }: Claim): string | undefined {
+export function findNeeds({ needs }: Claim): string | undefined {
   return needs?.words === oneLeaderPerEpoch().needs?.words ? undefined : needs?.words;
 }
 
 /** Markdown: a space and a sentence on what a claim needs in order to apply, or nothing. */
-export function writeNeeds({ needs }: Claim): string {
+function writeNeeds({ needs }: Claim): string {
   return needs === undefined ? "" : ` It applies only with ${escapeText(needs.words)}.`;
 }
 
