@@ -47,7 +47,7 @@ const topics = {
   "compare-and-swap": "glossary.html#compare-and-swap",
   Byzantine: "glossary.html#byzantine",
   CheckQuorum: "algorithms/raft-production.html",
-  "scale down": "hosts/processes.html#scale-up-or-down-in-two-steps",
+  "scale down": "production/membership.html#scale-up-or-down-in-two-steps",
   "lease TTL": "production/before-production.html#choose-the-lease",
   RBAC: "stores/kubernetes.html",
   "quorum size": "glossary.html#quorum",
@@ -61,7 +61,7 @@ const topics = {
   TLS: "hosts/processes.html#between-machines-tls",
   "mutual TLS": "hosts/processes.html#between-machines-tls",
   mTLS: "hosts/processes.html#between-machines-tls",
-  "add a node": "hosts/processes.html#change-the-processes",
+  "add a node": "production/membership.html#change-the-processes",
   "state space explosion": "checker/large-models.html#state-explosion",
   "disaster recovery": "stores/index.html#a-record-that-is-lost",
 };

@@ -21,3 +21,10 @@ test("Each warning links to a law. Any other shortcoming belongs among the known
   expect(warnings).not.toEqual([]);
   expect(warnings.filter((warning) => !laws.some((law) => warning.includes(law)))).toEqual([]);
 });
+
+test("Each example with a fence in PostgreSQL names the schema of its table", () => {
+  const overPostgres = pages.filter((page) => !page.endsWith("/mysql.md"));
+  const calls = overPostgres.flatMap((page) => contents.get(page)!.match(/await raiseFence\(.*/g) ?? []);
+  expect(calls).not.toEqual([]);
+  expect(calls.filter((call) => !call.includes('table: "public.interregnum_fences"'))).toEqual([]);
+});

@@ -27,14 +27,19 @@ export const sources: Readonly<Record<string, Source>> = {
     links: {
       catchUp: "#if-a-slot-is-missed",
       retries: "#retry-with-backoff",
-      takeOver: "#takeover",
-      tickMs: "run-once.md#options",
+      takeOver: "../../production/upgrading.md#replace-takeover-with-retries",
+      tickMs: "#options-of-runonce",
       signal: "#stop-long-work-for-a-deployment",
     },
   },
   RunOnceOptions: {
     file: "impl/hosts/store/once/once-options.ts",
-    links: { everyMs: "#everyms", takeOver: "#if-a-run-fails", repair: "#a-wrong-time", onError: "../errors.md#hosts" },
+    links: {
+      everyMs: "#everyms",
+      takeOver: "#failed-and-late-calls",
+      repair: "#a-wrong-time",
+      onError: "../errors.md#hosts",
+    },
   },
   SpreadOptions: {
     file: "impl/hosts/store/spread/options.ts",
@@ -52,7 +57,7 @@ export const sources: Readonly<Record<string, Source>> = {
     file: "impl/hosts/store/adapters/postgres/postgres.ts",
     links: {
       ownConnection: "README.md#connections",
-      table: "../../production/known-limits.md#the-ten-most-likely-limits",
+      table: "../../production/known-limits.md#the-most-likely-limits",
       allowTwoLeadersOnDisconnect: "#take-over-when-a-connection-ends",
     },
   },

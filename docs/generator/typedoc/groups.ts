@@ -32,7 +32,7 @@ export const groups: readonly Group[] = [
   {
     title: "In production",
     folder: "production",
-    first: ["guarantees", "before-production", "known-limits", "troubleshooting", "upgrading"],
+    first: ["guarantees", "before-production", "membership", "known-limits", "troubleshooting", "upgrading"],
   },
   { title: "Concepts", folder: "concepts", first: ["which-algorithm", "exploring", "matrix", "glossary"] },
   { title: "Algorithms", folder: "algorithms", first: [] },
@@ -41,7 +41,7 @@ export const groups: readonly Group[] = [
     title: "Reference",
     folder: "reference",
     first: [
-      ...inFolder("hosts", ["raise-fence", "may-lead", "with-leader", "jobs", "run-once", "spread", "processes"]),
+      ...inFolder("hosts", ["raise-fence", "may-lead", "with-leader", "jobs", "spread", "processes"]),
       ...inFolder("stores", ["postgres", "postgres-js", "mysql", "orms"]),
       ...inFolder("testing", ["options", "claims", "faults", "table", "fakes", "common-mistakes"]),
       ...inFolder("checker", [

@@ -32,7 +32,7 @@ export const pagesOfExports: Readonly<Record<string, Readonly<Record<string, str
   "interregnum/hosts/store": {
     createStoreElector: "guides/keep-a-leader.md",
     runOnSchedule: "guides/cron-job.md",
-    runOnce: "reference/hosts/run-once.md",
+    runOnce: "reference/hosts/jobs.md",
     spread: "guides/share-partitions.md",
     raiseFence: "reference/hosts/raise-fence.md",
   },

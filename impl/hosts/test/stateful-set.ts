@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 
 /** The section of the manual with the program and the manifest. */
-export const recipe: string = /### In a StatefulSet.*?\n### /s.exec(
-  readFileSync(new URL("../../../docs/reference/hosts/processes.md", import.meta.url), "utf8"),
+export const recipe: string = /\n## In a StatefulSet.*?\n##/s.exec(
+  readFileSync(new URL("../../../docs/production/membership.md", import.meta.url), "utf8"),
 )![0];
 
 /** The delay of the manual's readiness probe. */

@@ -39,7 +39,7 @@ export interface ScheduledJob
    */
   readonly retryDelayMs?: number;
   /**
-   * The earlier way to repeat a slot that has failed. It cannot be combined with `retries`.
+   * Whether other processes repeat a slot that has failed. Prefer `retries`; the two cannot be combined.
    *
    * @remarks
    * Each process tries once and without a pause, also one that starts later. The slot is given up after ten attempts

@@ -38,8 +38,7 @@ const isPassedOver =
 const pages = readdirSync(new URL("../../../../docs/reference/stores", import.meta.url))
   .filter((file) => file !== "README.md")
   .map((file) => `docs/reference/stores/${file}`);
-const others = ["jobs", "run-once"].map((page) => `docs/reference/hosts/${page}.md`);
-const snippets = [...others, ...pages].flatMap(snippetsOfPage).map(addScaffolding);
+const snippets = ["docs/reference/hosts/jobs.md", ...pages].flatMap(snippetsOfPage).map(addScaffolding);
 const programs = written(snippets, "generated", clientsFolder);
 // NestJS needs these decorators.
 writeFileSync(

@@ -8,7 +8,7 @@ import { readBlocks, readRecipe } from "../recipe.ts";
 import { isPassedOver, openPostgresProject } from "./recipes/postgres-project.ts";
 
 const pages = [
-  ...["README", "processes", "other-algorithms", "run-once", "spread"].map((page) => `reference/hosts/${page}.md`),
+  ...["README", "processes", "other-algorithms", "spread"].map((page) => `reference/hosts/${page}.md`),
   "reference/stores/README.md",
   "production/guarantees.md",
   "production/troubleshooting.md",
@@ -19,8 +19,11 @@ test.skipIf(isPassedOver)("The short examples have the promised results, and no 
   await ask("create table revenue as select 0 as cents");
   expect((await recorded(["certificates", `${project.folder}/tls`, "web-0"])).status).toBe(0);
   const addresses = (await freePorts(3)).map((port, index) => [`web-${index}`, `127.0.0.1:${port}`]);
-  // `stateful-set.test.ts` runs the example that needs the names of pods.
-  const examples = pages.flatMap((page) => readBlocks(page, "js")).filter((code) => !code.includes("REPLICAS"));
+  const examples = [
+    ...pages.flatMap((page) => readBlocks(page, "js")),
+    // The examples of schedules have their own tests.
+    ...readBlocks("reference/hosts/jobs.md", "js", "runOnce"),
+  ];
   expect(examples.length).toBeGreaterThan(20);
   const importLine = /^import .*$/gm;
   const calls = examples.map((code) => `await run(async () => {\n${asserting(code.replace(importLine, ""))}});`);

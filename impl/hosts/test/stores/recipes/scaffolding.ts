@@ -30,9 +30,9 @@ const expectOneRun = `log.mock.calls.length; // 1
 log.mockRestore();
 await pool.end();`;
 
-/** By page: code that uses a program without a leader. */
+/** Code that uses a program without a leader, by the declaration that it uses. */
 const uses: Readonly<Record<string, string>> = {
-  "jobs.md": `import { NestFactory } from "@nestjs/core";
+  "class App": `import { NestFactory } from "@nestjs/core";
 import { SchedulerRegistry } from "@nestjs/schedule";
 ${spyOnLog}
 const app = await NestFactory.createApplicationContext(App, { logger: ["error"] });
@@ -42,11 +42,11 @@ await job.fireOnTick();
 await app.close();
 ${expectOneRun}`,
 
-  "run-once.md": `${spyOnLog}
+  "function migrate": `${spyOnLog}
 await Promise.all([1, 2, 3].map(() => migrate().then(() => pool.query("select * from orders"))));
 ${expectOneRun}`,
 
-  "orms.md": `import { createStoreElector } from "interregnum/hosts/store";
+  "const stores": `import { createStoreElector } from "interregnum/hosts/store";
 for (const store of stores) {
   const elector = await createStoreElector({ store, name: "drizzle" });
   await elector.whenLeader();
@@ -59,7 +59,7 @@ await Promise.all([a.$client.end(), b.$client.end(), c.$client.end()]);`,
 export function addScaffolding({ where, code }: Snippet): Snippet {
   const page = basename(where).split(":")[0]!;
   const leads = code.includes(".lead(");
-  const added = (leads ? totals : uses)[page];
+  const added = leads ? totals[page] : Object.entries(uses).find(([declaration]) => code.includes(declaration))?.[1];
   if (added === undefined) throw new Error(`Add code to scaffolding.ts that checks the result of ${where}`);
   if (!leads) return { where, code: `${code}${added}\n` };
   const ending = code
