@@ -1,4 +1,4 @@
-/** The page on errors has every code of the source, and no others. */
+/** Error codes are stable, and the page on errors explains those of the hosts. */
 import { expect, test } from "vitest";
 import { contents, files } from "../../.ci/test/sources.ts";
 
@@ -25,37 +25,36 @@ function findCodes(text: string, functions: readonly string[]): readonly string[
 const listFunctions = (text: string, before = ""): readonly string[] =>
   [...text.matchAll(new RegExp(String.raw`${before}(\w+)(?: = )?\(\s*code: `, "g"))].map(([, name]) => name!);
 const exported = sources.flatMap(({ text }) => listFunctions(text, String.raw`export \w+ `));
-const found = new Map(
-  sources.flatMap(({ file, text }) =>
-    findCodes(text, [...exported, ...listFunctions(text)]).map((code) => [code, file]),
-  ),
-);
 
-/** Codes that the source takes from a variable, or puts together. */
-const computed = [
-  "members",
-  "parameters",
-  "scenario-network",
-  "scenario-timing",
-  "scenario-start",
-  "scenario-cutMessages",
-];
+function listCodes(folder: string): readonly string[] {
+  return sources
+    .filter(({ file }) => file.startsWith(folder))
+    .flatMap(({ text }) => findCodes(text, [...exported, ...listFunctions(text)]));
+}
+
+// The source takes the codes that stand here from a variable, or puts them together.
+const hostCodes = new Set([...listCodes("impl/"), "members", "parameters"]);
+const scenarioCodes = ["scenario-network", "scenario-timing", "scenario-start", "scenario-cutMessages"];
+const allCodes = new Set([...listCodes(""), ...hostCodes, ...scenarioCodes]);
 
 test("Codes are found in each way that the source writes them", () => {
   const text = `new InputError(\n "a-b", x); fail("c", x); ({ code: "d" }); refuse(is ? "e" : "f", x); say("g", x);`;
   expect(findCodes(text, ["refuse"])).toEqual(["a-b", "c", "d", "e", "f"]);
-  expect(found.size).toBeGreaterThan(200);
+  expect(allCodes.size).toBeGreaterThan(200);
 });
 
-test("Every code has a row", () => {
-  const missing = [...found, ...computed.map((code) => [code, "this test"] as const)]
-    .filter(([code]) => !listed.includes(code))
-    .map(([code, file]) => `- \`${code}\`: Cause. Remedy.   (see ${file})`);
-  expect(missing, `Add these rows to ${page}, or add the code to a row that fits`).toEqual([]);
+test("Every code of the hosts has a row", () => {
+  const missing = [...hostCodes].filter((code) => !listed.includes(code));
+  expect(missing, `Add rows to ${page}, or add these codes to a row that fits`).toEqual([]);
 });
 
-test("Every code of the page is in the source, and has one row", () => {
-  const stale = listed.filter((code) => !found.has(code) && !computed.includes(code));
-  expect(stale, `Remove these codes from ${page}, or add them to \`computed\` in this test`).toEqual([]);
+test("Every code of the page belongs to a host, and has one row", () => {
+  const stale = listed.filter((code) => !hostCodes.has(code));
+  expect(stale, `Remove these codes from ${page}, or add them to \`hostCodes\` in this test`).toEqual([]);
   expect(listed.filter((code, i) => listed.indexOf(code) !== i)).toEqual([]);
+});
+
+// Programs compare these codes. Record a new one with `npm run record -- errors.test`, and never remove a released one.
+test("No code changes unnoticed", async () => {
+  await expect(`${[...allCodes].sort().join("\n")}\n`).toMatchFileSnapshot("error-codes.txt");
 });
