@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { complaintsAbout } from "../../.ci/test/compiled.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
+import { type Recording, recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { written } from "./snippets.ts";
-import { applyDiff, findEditedFile, makePattern, readBlocks } from "./walkthrough.ts";
+import { applyDiff, type Block, findEditedFile, makePattern, readBlocks } from "./walkthrough.ts";
 
 const pages = ["guides/check-a-protocol.md", "reference/checker/worked-example.md"];
 const directory = mkdtempSync(join(tmpdir(), "interregnum-guide-"));
@@ -57,6 +57,30 @@ test("The guide and the worked example work from the first command to the last",
   expect(versions.size).toBe(5);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
   expect(complaintsAbout(written(snippets, "check-a-protocol"))).toEqual([]);
+});
+
+test("The lease with a store keeps its promises, and has two leaders without compare-and-swap", {
+  tags: "long",
+}, async () => {
+  const blocks = readBlocks("reference/checker/matrix.md");
+  const [program, matrix, diff, check] = blocks.filter(({ language }) => language !== "text");
+  const run = (file: string, { code }: Block): Promise<Recording> => {
+    writeFileSync(join(directory, "lease.ts"), file);
+    return recorded(code.split(" ").slice(2), { algorithms: registry, directory });
+  };
+
+  const correct = await run(program!.code, matrix!);
+  expect(correct.status).toBe(0);
+  // Without a terminal, the rows come in the order in which they finish.
+  expect(correct.out.split("\n")).toEqual(expect.arrayContaining(matrix!.shown!.split("\n")));
+
+  const edited = applyDiff(program!.code, diff!.code);
+  const broken = await run(edited, check!);
+  expect(broken.status).toBe(1);
+  expect(broken.out).toMatch(makePattern(check!.shown!, false));
+
+  const snippets = [program!.code, edited].map((code, i) => ({ where: `lease ${i}`, code }));
+  expect(complaintsAbout(written(snippets, "store"))).toEqual([]);
 });
 
 test("The file of `new`, which points to the guide, compiles and has its bug", { tags: "long" }, async () => {

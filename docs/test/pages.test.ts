@@ -7,7 +7,7 @@ const algorithms = readdirSync(new URL("../algorithms", import.meta.url)).map((p
 /** The pages with programs beside those on algorithms. */
 const guides = [
   "docs/reference/hosts/own-host.md",
-  "docs/reference/checker/bounds.md",
+  "docs/reference/checker/unfinished.md",
   "docs/reference/checker/large-models.md",
   "docs/reference/checker/reducers.md",
   "docs/reference/checker/ports.md",

@@ -59,7 +59,7 @@ The bench has Promela versions of some models (\`model/bench/checker/promela*.ts
 
 ${writeTable(["model", "states:", "runs:", "Spin compiles:", "Spin searches:", "`check`:", "search ÷ `check`:", "range:"], spinRows)}
 
-The verifier is compiled with \`${compilerOptions.join(" ")}\`, and searches depth first, with a hash table of about two slots per state. \`check\` [chooses its search](checker/searches.md#what-check-chooses), so it need not visit the states one by one:
+The verifier is compiled with \`${compilerOptions.join(" ")}\`, and searches depth first, with a hash table of about two slots per state. \`check\` [chooses its search](checker/unfinished.md#what-check-chooses), so it need not visit the states one by one:
 
 \`\`\`text
 ${spinCommands.join("\n")}
