@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { optionHead, optionText } from "../../model/cli/options/options.ts";
 import { commands } from "../../model/cli/run.ts";
-import { commandPage } from "../generator/commands.ts";
+import { describeCommand, findCommandFile, writeCommandPages } from "../generator/commands.ts";
 
 /** What a page shows, without its links. */
 function shown(page: string): string {
@@ -12,9 +12,17 @@ function shown(page: string): string {
 }
 
 const all = await Promise.all(Object.values(commands).map((load) => load()));
-const pages = new Map(all.map((command) => [command.name, shown(commandPage(command, all)).toLowerCase()]));
+const files = await writeCommandPages();
 
-test.each(all)("The page of $name has all that its help says, or names the page that explains an option", (command) => {
+/** What the manual shows about a command: its page, or its section up to the next command. */
+function findText(name: string): string {
+  const parts = files.get(findCommandFile(name))!.split(/^##? (?=interregnum )/m);
+  return shown(parts.find((part) => part.startsWith(`interregnum ${name}\n`))!).toLowerCase();
+}
+
+const pages = new Map(all.map(({ name }) => [name, findText(name)]));
+
+test.each(all)("The manual has all that the help of $name says, or names the place of an option", (command) => {
   const text = pages.get(command.name)!;
   const said = [
     `npx interregnum ${command.usage}`,
@@ -32,8 +40,15 @@ test.each(all)("The page of $name has all that its help says, or names the page 
   expect(unexplained).toEqual([]);
 });
 
+test("No two options on a page have the same place", () => {
+  for (const page of files.values()) {
+    const places = page.match(/(?<=<dt id=")[^"]+/g)!;
+    expect(places).toEqual([...new Set(places)]);
+  }
+});
+
 test("Text stays text, and only options of the command are links", () => {
-  const page = commandPage({
+  const page = describeCommand({
     name: "try",
     summary: "tries",
     usage: "try",
@@ -43,7 +58,7 @@ test("Text stays text, and only options of the command are links", () => {
     run: async () => 0,
   });
   expect(page).toContain("Tries &lt;b&gt; &amp; &#123;&#64;link x&#125;");
-  expect(page).toContain('See <a href="#--nodes"><code>--nodes</code></a>, <code>--other</code> and');
-  expect(page).toContain('<a href="merge.md"><code>interregnum merge</code></a>');
-  expect(page).toContain('<dt id="--nodes"><code>--nodes N</code></dt><dd>How many</dd>');
+  expect(page).toContain('See <a href="#try--nodes"><code>--nodes</code></a>, <code>--other</code> and');
+  expect(page).toContain('<a href="README.md#interregnum-merge"><code>interregnum merge</code></a>');
+  expect(page).toContain('<dt id="try--nodes"><code>--nodes N</code></dt><dd>How many</dd>');
 });

@@ -1,8 +1,9 @@
-/** Links from the page of a command to the guides that use it. Only the site has them: they change with every guide. */
-import { Comment, type ProjectReflection } from "typedoc";
+/** Links from the text on a command to the guides that use it. Only the site has them: they change with every guide. */
+import { Comment, type CommentDisplayPart, type ProjectReflection } from "typedoc";
 import { commands } from "../../../model/cli/run.ts";
+import { findCommandFile, writeCommandHeading } from "../commands.ts";
 import { documentAt, fileOf } from "./files.ts";
-import { linkTo, parts } from "./parts.ts";
+import { linkTo, type Piece, parts } from "./parts.ts";
 
 /** Adds the links to at most three guides: first those that call the command most often. */
 export function linkCommandsToGuides(project: ProjectReflection): void {
@@ -15,8 +16,16 @@ export function linkCommandsToGuides(project: ProjectReflection): void {
       .filter(({ calls }) => calls > 0)
       .sort((a, b) => b.calls - a.calls)
       .slice(0, 3)
-      .map(({ page }) => ["- ", linkTo(page, page.name), "\n"]);
+      .map(({ page }, i) => [i === 0 ? "" : ", ", linkTo(page, page.name)]);
     if (links.length === 0) continue;
-    documentAt(`reference/commands/${name}.md`, project)?.content.push(...parts("\n\n## Explained in\n\n", links));
+    const home = documentAt(`reference/commands/${findCommandFile(name)}`, project)!;
+    home.content = insertBelow(`${writeCommandHeading(name)}\n`, ["\nExplained in: ", links, ".\n"], home.content);
   }
+}
+
+function insertBelow(heading: string, added: Piece, content: readonly CommentDisplayPart[]): CommentDisplayPart[] {
+  return content.flatMap((part) => {
+    const [before = "", after] = part.text.split(heading);
+    return after === undefined ? part : parts(before, heading, added, after);
+  });
 }

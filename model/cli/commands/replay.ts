@@ -52,9 +52,9 @@ export const replay: Command = {
   usage: "replay <file.json> [options]",
   description: [
     "Takes every step of a trace again. If the protocol has changed, the first different step is marked. A file with an impossible step is refused.",
-    "If a built-in algorithm was corrected since, its earlier version is used.",
+    "A trace from an older release is checked against the built-in algorithm of that release.",
     "On a terminal, n, space or → go forward, p or ← back, g to the start and G to the end; j, k, ↓ and ↑ scroll, and q quits.",
-    "Exit status: 0 all steps are the same, or those of an earlier version, 1 the protocol has changed otherwise, 2 bad input.",
+    "Exit status: 0 all steps are the same, or match an older release, 1 the protocol has changed, 2 bad input.",
   ],
   options: [["Options", options]],
   examples: [

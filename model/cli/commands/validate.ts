@@ -47,7 +47,7 @@ export const validate: Command = {
   description: [
     "Repeats every logged step with the algorithm, and evaluates the claims that are made under all faults. It reports the first impossible step, message or disk content, and every violated claim. A lost disk does not excuse two leaders of one epoch.",
     "Give log files, a directory with .ndjson files, or the directory of run --out. A log that was edited or truncated, or that belongs to another cluster, is refused.",
-    "If a built-in algorithm was corrected since, its earlier version is used. Steps after a wrong one cannot be checked.",
+    "Logs from an older release are checked against the built-in algorithm of that release. Steps after a wrong one cannot be checked.",
     "Exit status: 0 no problem was found, 1 a step or a claim is wrong, 2 bad input.",
   ],
   options: [["Options", options]],

@@ -43,7 +43,7 @@ export const scenarioOptions = {
   timing: {
     takes: "choice",
     choices: ["asynchronous", "timely"],
-    words: "Whether timers run out at any moment or after their ticks; timely by default",
+    words: "Whether timers fire at any moment or after their ticks; timely by default",
   },
   start: {
     takes: "choice",

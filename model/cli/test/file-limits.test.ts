@@ -30,7 +30,7 @@ function runWithHeap(megabytes: number, ...args: readonly string[]): Recording {
 }
 
 test("The documentation states the limits", () => {
-  const page = readFileSync(join(root, "docs/reference/checker/files.md"), "utf8");
+  const page = readFileSync(join(root, "docs/reference/commands/README.md"), "utf8");
   for (const bytes of Object.values(mostBytes)) expect(page).toContain(` ${formatSize(bytes)}`);
   expect(page).toContain(`${mostLevels} deep`);
 });

@@ -1,4 +1,4 @@
-/** The limits on files that the command line reads. docs/reference/checker/files.md states them. */
+/** The limits on files that the command line reads. docs/generator/command-topics.ts states them. */
 import { getHeapStatistics } from "node:v8";
 import { InputError } from "../../checker/util/errors.ts";
 
