@@ -7,7 +7,7 @@ import { describeProved } from "../../model/cli/report/proved.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
 import { formatMark, toneOf } from "../../model/matrix/marks.ts";
 import { describeAmounts } from "../../model/matrix/words.ts";
-import { writeList, writeTable } from "../../model/output/pages/markdown.ts";
+import { writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { vocabulary } from "../../model/output/text/vocabulary.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { findTitle } from "./invariants/subjects.ts";
@@ -43,10 +43,22 @@ function makeMatrixTables(): string {
   return [...tables, "The faults have these amounts:", writeList(describeAmounts(cells))].join("\n\n");
 }
 
+type Word = keyof typeof vocabulary;
+
+/** The answers of almost every cell, which are all that a first reader needs. */
+const mainWords: readonly Word[] = ["one", "fenced", "two", "recovers", "loops", "stuck"];
+
+/** The main words, and all others in a fold. */
+function makeLegend(): string {
+  const explain = (words: readonly Word[]): string =>
+    writeList(words.map((word) => `**${word}**: ${vocabulary[word]}.`));
+  const others = (Object.keys(vocabulary) as Word[]).filter((word) => !mainWords.includes(word));
+  return `${explain(mainWords)}\n\n${writeFolded("All other words and signs", explain(others))}\n`;
+}
+
 /** The page on the matrix, with its legend and its tables. */
 export function withMatrix(page: string): string {
-  const legend = writeList(Object.entries(vocabulary).map(([word, meaning]) => `**${word}**: ${meaning}.`));
   const entries = rowsInOrder.flatMap(({ id }) => catalogue.filter(({ row }) => row === id));
-  const withLists = withPart(withPart(page, "legend", legend), "proved", writeList(describeProved(entries)));
+  const withLists = withPart(withPart(page, "legend", makeLegend()), "proved", writeList(describeProved(entries)));
   return withPart(withLists, "matrix", `\n${makeMatrixTables()}\n`);
 }
