@@ -8,6 +8,7 @@ import { type MapCell, mapOf } from "../../model/matrix/map.ts";
 import { formatMark, toneOf } from "../../model/matrix/marks.ts";
 import { describeAmounts } from "../../model/matrix/words.ts";
 import { writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
+import { nameSecondPage } from "../../model/output/pages/second-page.ts";
 import { vocabulary } from "../../model/output/text/vocabulary.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { findTitle } from "./invariants/subjects.ts";
@@ -34,7 +35,7 @@ function makeMatrixTables(): string {
   const tables = Array.from({ length: Math.ceil(allCrises.length / faultsPerTable) }, (_, i) => {
     const faults = allCrises.slice(i * faultsPerTable, (i + 1) * faultsPerTable).map(({ name }) => name);
     const lines = rowsInOrder.map(({ id, algorithm }) => [
-      `[${findTitle({ id, algorithm })}](../invariants/${algorithm}.md${id === algorithm ? "" : `#${plainName(id)}`})`,
+      `[${findTitle({ id, algorithm })}](../invariants/${id === algorithm ? `${id}.md` : `${nameSecondPage(algorithm)}.md#${plainName(id)}`})`,
       ...faults.map((fault) => findCell(id, fault)).map((cell) => (cell ? showCell(cell) : "")),
     ]);
     return writeTable(["algorithm", ...faults], lines);

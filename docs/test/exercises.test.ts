@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded, recordedAsJson } from "../../model/cli/test/fixtures/recorder.ts";
+import { nameSecondPage } from "../../model/output/pages/second-page.ts";
 import type { Exercise } from "../../model/output/pages/subject.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { readSource } from "../generator/invariants/reducer-source.ts";
@@ -34,6 +35,11 @@ async function expectViolation({ commands, solution }: Exercise): Promise<void> 
   expect.soft([status, named?.verdict], check).toEqual([1, "violated"]);
 }
 
+/** The first and the second page of invariants as one text. */
+function readPages(algorithm: string): string {
+  return [algorithm, nameSecondPage(algorithm)].map((name) => readSource(`docs/invariants/${name}.md`)).join("\n");
+}
+
 test.each(Object.keys(registry))("A changed copy of %s has the violations of its page", async (algorithm) => {
   const page = await gatherPage(algorithm);
   let count = 0;
@@ -43,10 +49,10 @@ test.each(Object.keys(registry))("A changed copy of %s has the violations of its
     await expectViolation(exercise);
     count += 1;
   }
-  expect(readSource(`docs/invariants/${algorithm}.md`).match(/^npx interregnum new /gm)).toHaveLength(count);
+  expect(readPages(algorithm).match(/^npx interregnum new /gm)).toHaveLength(count);
 });
 
 test.each(["token-ring", "chang-roberts", "bully", "raft"])("Every change of %s has its commands", (algorithm) => {
-  const page = readSource(`docs/invariants/${algorithm}.md`);
+  const page = readPages(algorithm);
   expect(page.match(/^npx interregnum new /gm)).toHaveLength(page.match(/^```diff/gm)!.length);
 });

@@ -31,15 +31,15 @@ describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { chan
   });
 
   test("has the answer of the matrix for each fault, and no other section denies it", async () => {
-    const page = writePage(await gatherPage(id)).get(`${id}.md`)!;
-    const sections = page.split(/^## /m);
-    const own = sections.find((section) => section.startsWith("Recovery\n"))!;
+    const pages = [...writePage(await gatherPage(id))].filter(([file]) => file.endsWith(".md"));
+    const sections = pages.flatMap(([, page]) => page.split(/^## /m));
+    const own = sections.find((section) => section.startsWith("Liveness: recovery\n"))!;
     const items = [...own.matchAll(/^- \*\*(.*?)\*\* under (.*?):/gm)];
     for (const { crisis } of catalogue.filter(({ row }) => row === id)) {
       const shown = items.filter(([, , faults]) => faults!.includes(`*${crisis}*`)).map(([, mark]) => mark);
       expect(shown, crisis!).toEqual([formatMark(findCell(id, crisis!).marks[1])]);
     }
-    const parts = sections.filter((section) => /^One (leads|can lead) /.test(section));
+    const parts = sections.filter((section) => /in files is “one (leads|can lead) /.test(section));
     expect(parts.join()).not.toMatch(/(not|never) promised/i);
   });
 });

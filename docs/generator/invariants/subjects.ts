@@ -168,7 +168,9 @@ async function gatherRow(
   }
   return {
     explored,
-    claims: (await addRecovery(explained, material, findPredicate)).map((one) => place({ ...one, claim: inOwnWords(one.claim, row) }, row)),
+    claims: (await addRecovery(explained, material, findPredicate)).map((one) =>
+      place({ ...one, claim: inOwnWords(one.claim, row) }, row),
+    ),
     examples: all.filter(({ kind }) => kind === "sometimes"),
   };
 }

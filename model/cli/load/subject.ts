@@ -50,7 +50,7 @@ export async function subjectOf(
   if (Object.hasOwn(algorithms, base))
     throw new InputError(
       "algorithm-unknown",
-      `there is no algorithm “${argument}”\nFor a variant of ${base}, write ${base}, and give the parameters with --set. The page invariants/${base}.md lists them.`,
+      `there is no algorithm “${argument}”\nFor a variant of ${base}, write ${base}, and give the parameters with --set. The page invariants/${base}-details.md lists them.`,
     );
   const file = statusOf(resolve(terminal.directory, argument), argument);
   const remedy =
