@@ -3,16 +3,16 @@
 import { catalogue, type Entry, type Row, rows } from "../../../model/catalogue/index.ts";
 import { pinned } from "../../../model/catalogue/pins.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
-import { canonical } from "../../../model/checker/index.ts";
+import { canonical, type Trace } from "../../../model/checker/index.ts";
 import { checkCommand, flagsOf } from "../../../model/cli/report/check-command.ts";
 import type { Explored } from "../../../model/output/pages/subject.ts";
 import { writeClaimOption } from "../../../model/output/text/claim-names.ts";
 import { scenarioAsTyped } from "../../../model/output/text/options.ts";
-import { addressOfClaim } from "../../../model/web/play/address.ts";
 import { settingFor } from "../../../model/web/play/given.ts";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { crises, storeCrash } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
+import { addressOfViolation } from "../violation-address.ts";
 import { findingsOf } from "./findings.ts";
 
 /** An exploration with its entry. */
@@ -39,7 +39,7 @@ export function readParameters({
 }
 
 /** The address of a counterexample in the explorer, if that can play it. */
-export function findAddress(entry: Entry, claim: Claim): string | undefined {
+export function findAddress(entry: Entry, claim: Claim, trace: Trace): string | undefined {
   const { algorithm, crisis, scenario, model, relativeEpochs = false } = entry;
   const usual = registry[algorithm];
   if (usual === undefined || !isRepeatable(entry)) return undefined;
@@ -51,7 +51,7 @@ export function findAddress(entry: Entry, claim: Claim): string | undefined {
   const setting = settingFor(algorithm, crisis, scenario, own === readParameters(usual) ? null : JSON.parse(own));
   const hasUsualBounds = relativeEpochs || canonical(scenario.bounds) === canonical(usual.bounds);
   const changes = { ...setting.changes, bounds: scenario.bounds };
-  return addressOfClaim(hasUsualBounds ? setting : { ...setting, changes }, claim.name);
+  return addressOfViolation(hasUsualBounds ? setting : { ...setting, changes }, trace, claim.name);
 }
 
 /** Some entries change the reducer, or begin after an election. No command and no link can repeat them. */

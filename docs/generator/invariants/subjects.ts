@@ -173,11 +173,12 @@ export function findCounterexample(
     );
   }
   const { entry } = failure.explored as Pinned;
+  const trace = stored.find(entry, claim, failure.finding.steps);
   return {
     explored: failure.explored,
     story: fault.story,
-    trace: stored.find(entry, claim, failure.finding.steps),
-    address: findAddress(entry, claim),
+    trace,
+    address: findAddress(entry, claim, trace),
   };
 }
 

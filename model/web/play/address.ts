@@ -46,29 +46,26 @@ export function placesOf(game: Game, [start, ...codes]: readonly string[]): read
   return places;
 }
 
-/** The part of a run's address after the `#`, such as `bully/crash-and-return/3/0.d1-2.t!c3`. */
-export function addressOf(run: Run): string {
+/**
+ * The part of a run's address after the `#`, such as `bully/crash-and-return/3/0.d1-2.t!c3`.
+ *
+ * @param claim - the claim that the run violates. It follows the steps, as in `…!c3?at-most-one-leads`.
+ */
+export function addressOf(run: Run, claim?: string): string {
   const { algorithm, faults: names, nodes, changes } = run.game.setting;
   const codes = codesOf(run);
   const before = codes.slice(0, run.begun + 1).join(".");
   const after = codes.slice(run.begun + 1).join(".");
   const at = run.at === run.places.length - 1 ? "" : `@${run.at}`;
+  const about = claim === undefined ? "" : `?${plainName(claim)}`;
   const rest = changes === undefined ? [] : [JSON.stringify(changes)];
-  return [algorithm, names.join("+"), nodes, `${before}!${after}${at}`, ...rest].join("/");
-}
-
-/**
- * An address that finds and plays a shortest violation of a claim, such as `bully/lost-message/3/?at-most-one-leads`.
- */
-export function addressOfClaim({ algorithm, faults: names, nodes, changes }: Setting, claim: string): string {
-  const rest = changes === undefined ? [] : [JSON.stringify(changes)];
-  return [algorithm, names.join("+"), nodes, `?${plainName(claim)}`, ...rest].join("/");
+  return [algorithm, names.join("+"), nodes, `${before}!${after}${at}${about}`, ...rest].join("/");
 }
 
 /** The run of an address. */
 export interface Opened {
   readonly run: Run;
-  /** The claim whose violation is shown first; `null` if the address names none. */
+  /** The claim whose violation is shown; `null` if the address names none. Without steps, the page searches for one. */
   readonly claim: string | null;
   /** Explains which part of the address could not be used; `null` if all of it was. */
   readonly problem: string | null;
@@ -87,7 +84,7 @@ export function open(address: string): Opened {
 }
 
 function opened(address: string): Opened {
-  const [algorithm = "", names = "", size = "", steps = "", ...rest] = address.split("/");
+  const [algorithm = "", names = "", size = "", played = "", ...rest] = address.split("/");
   if (algorithm === "") return { run: begin(firstSetting), claim: null, problem: null };
   if (!Object.hasOwn(algorithms, algorithm)) {
     const problem = `There is no algorithm “${algorithm}”. This is Bully.`;
@@ -100,8 +97,13 @@ function opened(address: string): Opened {
     nodes: /^[1-9]$/.test(size) ? Number(size) : firstSetting.nodes,
     ...(rest.length === 0 ? {} : { changes: JSON.parse(rest.join("/")) as Record<string, unknown> }),
   };
-  if (steps === "") return { run: begin(setting), claim: null, problem: null };
-  if (steps.startsWith("?")) return openedAtClaim(setting, steps.slice(1));
+  if (played === "") return { run: begin(setting), claim: null, problem: null };
+  const [, steps = "", claim] = /^([^?]*)(?:\?(.*))?$/s.exec(played)!;
+  const shown = steps === "" ? { run: beginAtStart(setting), claim: null, problem: null } : openSteps(setting, steps);
+  return claim === undefined ? shown : withClaim(shown, claim);
+}
+
+function openSteps(setting: Setting, steps: string): Opened {
   const [, before = "", after = "", at] = /^([^!@]*)!?([^@]*)(?:@(\d+))?$/.exec(steps) ?? [];
   const codes = [...before.split("."), ...after.split(".")].filter((code) => code !== "");
   const { game, places } = follow(setting, codes);
@@ -128,10 +130,9 @@ function follow(setting: Setting, codes: readonly string[]): Pick<Run, "game" | 
   return isWhole(today) ? today : (listEarlier(setting.algorithm).map(nameEarlier).map(play).find(isWhole) ?? today);
 }
 
-function openedAtClaim(setting: Setting, wanted: string): Opened {
-  const run = beginAtStart(setting);
+function withClaim({ run, problem }: Opened, wanted: string): Opened {
   const found = findClaims(wanted, run.game.simulation.claims);
-  if (found.length === 1) return { run, claim: found[0]!.name, problem: null };
-  const problem = found.length === 0 ? `There is no claim “${wanted}” here.` : `“${wanted}” fits several claims.`;
-  return { run, claim: null, problem };
+  if (found.length === 1) return { run, claim: found[0]!.name, problem };
+  const why = found.length === 0 ? `There is no claim “${wanted}” here.` : `“${wanted}” fits several claims.`;
+  return { run, claim: null, problem: problem ?? why };
 }

@@ -53,8 +53,13 @@ export interface GivenRun {
 }
 
 /** Opens a run at its start. */
-export function openGiven({ algorithm, scenario, parameters, initial, steps }: GivenRun): Opened {
-  const game = gameOf(settingFor(algorithm, null, scenario, parameters));
+export function openGiven(given: GivenRun): Opened {
+  return openRecorded(settingFor(given.algorithm, null, given.scenario, given.parameters), given);
+}
+
+/** Opens recorded steps in a setting, at their start. */
+export function openRecorded(setting: Setting, { initial, steps }: Pick<GivenRun, "initial" | "steps">): Opened {
+  const game = gameOf(setting);
   const start = startOf(game, { initial });
   const places = [start, ...placesAlong(game, start, steps)];
   const isWhole = places.length === steps.length + 1;

@@ -30,6 +30,17 @@ test.each(Object.keys(registry))("%s: an address opens the run that it was made 
   }
 });
 
+test("An address can name a claim, with or without steps", () => {
+  const address = "bully/lost-message/3/0!d1-2.d3-1@0?at-most-one-leads";
+  const { run, claim, problem } = open(address);
+  expect({ claim, problem }).toEqual({ claim: "at most one leads", problem: null });
+  expect(addressOf(run, claim!)).toBe(address);
+  const sought = open("bully/lost-message/3/?at-most-one-leads");
+  expect(sought).toMatchObject({ run: { places: { length: 1 } }, claim, problem: null });
+  expect(open("bully//3/0!d1-2?nonsense").problem).toContain("There is no claim “nonsense”");
+  expect(open("bully//3/0!zz?at-most-one-leads").problem).toContain("Step 1 is not possible here");
+});
+
 test("An invalid address opens the start page, or the possible part of the run, and gives a message", () => {
   expect(open("")).toMatchObject({ run: { at: 8 }, problem: null });
   expect(open("buly").problem).toContain("There is no algorithm “buly”");

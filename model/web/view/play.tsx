@@ -70,10 +70,11 @@ function prefersStillness(): boolean {
 export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: PlayProps): JSX.Element {
   const { game, at, places, begun } = run;
   // A run that is opened at its start is an example, and plays by itself.
-  const [isRunning, setIsRunning] = useState(claim === null && at === 0 && places.length > 1);
+  const [isRunning, setIsRunning] = useState(at === 0 && places.length > 1);
   const isLast = at === places.length - 1;
   const isPlaying = isRunning && !isLast;
-  const [wanted, setWanted] = useState(claim);
+  /** The claim for which a counterexample is sought, since the address has no steps. */
+  const [wanted, setWanted] = useState(places.length === 1 ? claim : null);
   const paceMs = useRef(stepMsFor(places.length - at));
   const [hint, setHint] = useState<string | null>(null);
   const [maxStates, setMaxStates] = useState(exhibitOf(game.setting.algorithm) === null ? firstLimit : exhibitLimit);
