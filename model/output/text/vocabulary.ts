@@ -8,7 +8,7 @@ export const vocabulary = {
   fenced:
     "two may lead, but writes are safe if each leader writes its epoch to your data before its first read, and your data refuses every write of a lower epoch",
   two: "two can lead, and epochs do not protect your data",
-  recovers: "after the last fault one process leads for good, and your data accepts its epoch",
+  recovers: "after the last fault one leader stays; if the algorithm has epochs, your data accepts that leader's epoch",
   "can recover":
     "a way to one leader exists from every state within the bounds, but it is not shown that every run takes it",
   "may loop":
