@@ -1,6 +1,7 @@
 /** Finds sections, the best first. It runs in the browser, and in the tests. */
 import MiniSearch, { type SearchOptions } from "minisearch";
 import type { Section } from "./section.ts";
+import { synonyms } from "./synonyms.ts";
 
 /** How much the pages of a group count: people ask for words before they ask for names in the code. */
 const weights: Readonly<Record<string, number>> = {
@@ -11,6 +12,9 @@ const weights: Readonly<Record<string, number>> = {
   Invariants: 0.9,
 };
 const weightsInReference: Readonly<Record<string, number>> = { API: 0.5, "Source code": 0.1 };
+
+/** A name in the code has no spaces. So “kubernetes lease” asks for a page, and not for the type `KubernetesLease`. */
+const weightOfApiForPhrases = 0.1;
 
 /** Answers at most this many sections of one page. */
 const mostOfPage = 2;
@@ -33,24 +37,27 @@ export async function searchIn(sections: readonly Section[]): Promise<Search> {
     weights: { prefix: 0.3, fuzzy: 0.1 },
     boostDocument: (id) => weightOf(sections[id as number]!),
   };
-  return (query, most) => {
+  const rank = (query: string): readonly Section[] => {
     const all = index.search(query, { ...options, combineWith: "AND" });
     const found = all.length > 0 ? all : index.search(query, options);
     const phrase = withoutPlurals(query.trim());
     const scored = found.map(({ id, score }) => {
       const section = sections[id as number]!;
-      return { section, score: score * closeness(section, phrase) };
+      const weight = phrase.includes(" ") && section.way[1] === "API" ? weightOfApiForPhrases : 1;
+      return { section, score: score * weight * closeness(section, phrase) };
     });
+    return scored.sort((a, b) => b.score - a.score).map(({ section }) => section);
+  };
+  return (query, most) => {
+    const meant = (synonyms.get(withoutPlurals(query.trim())) ?? []).flatMap((words) => rank(words).slice(0, 1));
     const pages = new Map<string, number>();
-    return scored
-      .sort((a, b) => b.score - a.score)
-      .filter(({ section: { url } }) => {
+    return [...new Set([...meant, ...rank(query)])]
+      .filter(({ url }) => {
         const [page = ""] = url.split("#");
         pages.set(page, (pages.get(page) ?? 0) + 1);
         return pages.get(page)! <= mostOfPage;
       })
-      .slice(0, most)
-      .map(({ section }) => section);
+      .slice(0, most);
   };
 }
 

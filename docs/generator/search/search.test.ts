@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { searchIn } from "./ranking.ts";
+import type { Section } from "./section.ts";
 import { sectionsOf } from "./sections.ts";
 
 /** A page as TypeDoc writes it. */
@@ -55,6 +56,24 @@ test.each([
 ])("%s finds %s first", async (query, heading) => {
   const search = await searchIn([...names, ...glossary]);
   expect(search(query, 3)[0]?.heading).toBe(heading);
+});
+
+const makeSection = (heading: string, text: string, ...way: readonly string[]): Section => {
+  return { url: `${heading}.html`, way: [...way, heading], heading, text };
+};
+
+test("Words find a page before a name in the code, and the name finds itself", async () => {
+  const type = makeSection("KubernetesLease", "A Lease of Kubernetes.", "Reference", "API");
+  const manual = makeSection("Kubernetes", "The record is a Lease.", "Reference", "Stores");
+  const search = await searchIn([type, manual]);
+  expect(search("kubernetes lease", 3)).toEqual([manual, type]);
+  expect(search("KubernetesLease", 3)[0]).toBe(type);
+});
+
+test("The field's word finds the section that has our word first, and only once", async () => {
+  const meant = makeSection("History variable", "It records the past.", "Concepts");
+  const other = makeSection("Variables", "A variable of the environment.", "Concepts");
+  expect((await searchIn([other, meant]))("Ghost variables", 3)).toEqual([meant, other]);
 });
 
 test("What is nowhere finds nothing", async () => {
