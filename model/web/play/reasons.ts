@@ -14,30 +14,30 @@ interface Reasons {
 }
 
 const byMajority: Reasons = {
-  two: "A leader needs the support of a majority. But a process that comes back without what it wrote to its disk has forgotten whom it supported, and can support somebody else. Then each of two leaders has a majority.",
+  two: "A leader needs the support of a majority. But a process that loses data on its disk forgets its vote, and can vote for another process. Then each of two leaders has a majority.",
   outdated:
-    "The old leader has not heard yet that a majority has replaced it. Elections are numbered, so everybody who knows of the later one refuses the old leader.",
+    "The old leader has not heard yet that a majority has replaced it. Elections are numbered, so every process that knows of the later one rejects the old leader.",
   one: "A leader needs the support of a majority, so no election has two winners. That alone would allow an old leader beside a new one. But the faults that are left here cannot hide a new election from a running leader for long enough.",
 };
 
 const byNumber: Reasons = {
-  two: "A process takes the lead if it hears of nobody with a higher number. It needs no permission. So a process that comes back, or that does not hear from the others in time, can take over while another one still leads.",
+  two: "A process takes the lead if it hears of nobody with a higher number. It needs no permission. So a process that restarts, or that does not hear from the others in time, can take over while another one still leads.",
   outdated:
     "Each process believes what it has heard, and the two have heard of different elections. Elections are numbered, so the later one counts.",
-  one: "Only the process with the highest number takes the lead, and the others find out in time who that is.",
+  one: "Only the process with the highest number takes the lead, and the others learn of it before they time out.",
 };
 
 const inRing: Reasons = {
-  two: "Each process decides by the messages that passed it. If one of them was late, or if a process came back and began again, two processes come to different results, and nobody compares them.",
+  two: "Each process decides by the messages that passed it. If one of them was late, or if a process restarted, two processes come to different results, and nobody compares them.",
   outdated: "The old leader has not heard yet that there is a new one. The later number counts.",
   one: "The winner's message has to pass every other process on its way round the ring. Only one message gets that far.",
 };
 
 const byGrant: Reasons = {
-  two: "One place decides who leads. If it forgets its last decision, it decides again, and two processes have the same right to lead.",
+  two: "One store or process grants the lease. If it forgets its last grant, it grants the lease again, and two processes hold it.",
   outdated:
-    "The old leader has stood still, or its clock is slow, so it has not noticed that its time is over. Each grant has a number, so the later one counts.",
-  one: "One place decides who leads, and for how long. A leader stops before its time is over, and only then somebody else can be next.",
+    "The old leader has not noticed that it has lost its lease, for example because it was paused or the clocks drift. Each grant has a number, so the later one counts.",
+  one: "One store or process grants the lease for a limited time. A leader steps down before its lease expires, and only then can another process get it.",
 };
 
 const exceptions: Readonly<Record<string, Partial<Reasons>>> = {
@@ -94,15 +94,15 @@ const rules: Readonly<Record<string, string>> = {
   stoller: "The process with the highest number leads, after those below it have agreed.",
   invitation: "Groups of processes, each with a leader, invite each other to merge.",
   raft: "A process leads if a majority votes for it.",
-  "raft-log": "A process leads if a majority votes for it, and only if it has all that was agreed before.",
+  "raft-log": "A process leads if a majority votes for it, and only if it has every committed entry.",
   "raft-production": "A process first asks whether it could win, and then for the votes of a majority.",
-  synod: "A majority promises to listen to one proposal, and then accepts it for good.",
+  synod: "A majority promises to listen to one proposal, and then accepts it permanently.",
   paxos: "A majority decides on the leader of each epoch.",
   "omni-paxos": "A process leads if it and a majority hear each other.",
   viewstamped: "Processes take turns to lead. A majority decides when it is the next one's turn.",
   zookeeper: "The process with the most recent data leads, if a majority agrees.",
   lease: "Process 1 decides who leads, and for how long.",
-  "record-lease": "A store keeps the name of the leader, which has to write it again in time.",
+  "record-lease": "A store keeps the name of the leader, which must renew its lease before it expires.",
 } satisfies Record<AlgorithmName, string>;
 
 /** The rule of an algorithm. For a user's own protocol, this is its own description. */

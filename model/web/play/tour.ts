@@ -72,7 +72,7 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
       return bad(
         "A refused leader never steps down.",
         `${capital(names.whole(old.process))} stays the leader in ${word} ${old.leadership.epoch}, although a process has led in ${word} ${highest}.`,
-        `Your data refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never gives way.`,
+        `Your data refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never steps down.`,
       );
     }
     case "fenced":
@@ -81,7 +81,7 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
       return bad(
         "Nobody ever leads.",
         "The election cannot end.",
-        "The algorithm needs the link between 2 and 3. Every message on it is lost, and none takes another way.",
+        "The algorithm needs the link between 2 and 3. Every message on it is lost, and the algorithm has no other route.",
       );
     case "stuck":
       return bad(
@@ -89,19 +89,19 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
         `${now}, and no later step repairs that.`,
         leadersIn(snapshot).length === 0
           ? "No order of the remaining events elects anybody. The algorithm has no rule that starts a successful election from this state."
-          : "Each leader keeps the lead in every order of the remaining events. The algorithm has no rule that makes one give way in this state.",
+          : "Each leader keeps the lead in every order of the remaining events. The algorithm has no rule that makes one step down in this state.",
       );
     case "loops":
       return bad(
         "Elections can fail forever.",
         "From some step on, there is never exactly one leader.",
-        "Every process gets its turn, and yet the same steps can repeat without end. An algorithm cannot rule out such bad timing without assumptions about time.",
+        "The run is fair: every process keeps taking steps. Yet the same steps can repeat forever. An algorithm cannot rule out such bad timing without assumptions about time.",
       );
     case "returns":
       return {
         mood: "outdated",
-        title: "No leader stays for good.",
-        text: "One leads again and again, and loses the lead each time.",
+        title: "No leader stays.",
+        text: "A leader is elected repeatedly, and is replaced each time.",
         why: "A process that does not hear the leader starts an election, and wins it. Then another one does not hear the new leader.",
       };
     case "example":
@@ -136,15 +136,15 @@ export function openExhibit(
     ? {
         mood: "two",
         title: `The bug violates ${quoted}.`,
-        text: `This is what the bug does. The claim was: ${violated.words}`,
+        text: `The claim: ${violated.words}`,
         why: story[0]!,
       }
     : {
         mood: "calm",
-        title: `Mended, this run keeps ${quoted}.`,
+        title: `With the fix, this run satisfies ${quoted}.`,
         text:
           mended.places.length === buggy.places.length
-            ? `These are the same ${counted(buggy.places.length - 1, "step")}, with another result.`
+            ? `These are the same ${counted(buggy.places.length - 1, "step")}, with a different result.`
             : `Step ${mended.places.length} of the run with the bug cannot happen any more.`,
         why: describeDifference(buggy, mended, marked),
       };
@@ -176,7 +176,7 @@ function retakeSteps(run: Run, game: Game): readonly Place[] {
 
 /** How two runs differ after a step. */
 function describeDifference(buggy: Run, mended: Run, step: number): string {
-  if (mended.places[step] === undefined) return `The mended reducer does not take step ${step}.`;
+  if (mended.places[step] === undefined) return `The fixed code does not take step ${step}.`;
   const [was, is] = [buggy, mended].map(({ game, places }) => snapshotAt(game.simulation, places[step]!).processes);
   const differences = was!.flatMap((one, i) => {
     const other = is![i]!;
@@ -190,5 +190,5 @@ function describeDifference(buggy: Run, mended: Run, step: number): string {
     return [...(fields.length === 0 ? [] : [`in process ${one.process}, ${fields.join(", ")}`]), ...mail];
   });
   const when = step === 0 ? "at the start" : `after step ${step}`;
-  return `The two runs first differ ${when}. Mending changes this: ${differences.join("; ")}.`;
+  return `The two runs first differ ${when}. The fix changes this: ${differences.join("; ")}.`;
 }

@@ -47,11 +47,11 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
     const isStoreDown = store !== undefined && of(store).status === "down";
     const needed = isStoreDown
       ? `Nobody can be elected until ${names.whole(store)} returns.`
-      : "An election has to decide who is next.";
+      : "The next leader has not been elected yet.";
     const next = isUnnoticed
       ? `Others still follow ${names.whole(gone.process)}. They have not noticed that it has stopped.`
       : needed;
-    const text = canGoOn ? next : "And nothing can happen any more.";
+    const text = canGoOn ? next : "No further step is possible.";
     return { mood: "open", title: "Nobody leads.", text };
   }
   if (leaders.length === 1) {
@@ -89,7 +89,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
   return {
     mood: "two",
     title,
-    text: "Each gives orders, and nothing tells which is right. Data can be lost now.",
+    text: "This is a split brain: no fencing token can tell the leaders apart, so their writes can conflict.",
   };
 }
 
@@ -104,7 +104,7 @@ export function epochWordOf({ state }: Pick<ProcessSnapshot, "state">): string {
 /** The role of a process, in two or three words. */
 export function roleOf(is: ProcessSnapshot, { short }: Names): string {
   const { status, state, leadership } = is;
-  if (status === "down") return state === undefined ? "gone for good" : "stopped";
+  if (status === "down") return state === undefined ? "crashed" : "stopped";
   if (status === "waiting") return "not started";
   const { role, word, votedFor } = readLook(is);
   if (role === "leader") return "leads";

@@ -69,8 +69,8 @@ function drawnIn({ to, action, after }: Move): string {
 
 const groups: readonly (readonly [kind: ChoiceKind, title: string, words: string])[] = [
   ["message", "Messages", ""],
-  ["time", "Time", "Timers count it, and run out."],
-  ["fault", "Something goes wrong", "The processes are not told. They only notice that answers are missing."],
+  ["time", "Time", "Each tick counts the timers down. A timer fires when it reaches zero."],
+  ["fault", "Something goes wrong", "The other processes get no notice of a fault. They see only its effects."],
   ["repair", "Something works again", ""],
 ];
 

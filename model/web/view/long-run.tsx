@@ -36,7 +36,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
   const isLooking = isAsked && (report === null || report.end === null);
   return (
     <details class="claims" open={isOpen} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
-      <summary>Does one always lead again?</summary>
+      <summary>Is there always a leader again?</summary>
       <ul>
         {endlessClaims(game.setting).map((claim) => {
           const finding = isLooking ? undefined : report?.endless?.find((one) => one.claim === claim.name);
@@ -71,7 +71,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
       </p>
       {game.setting.changes?.["from"] === undefined && (
         <>
-          <p class="faint">To decide it from the beginning on:</p>
+          <p class="faint">To check it from the initial state:</p>
           <pre class="command">{commandFor(game, "--recovers")}</pre>
         </>
       )}
@@ -85,7 +85,7 @@ function describeSearch(report: Report | null): string {
   if (report === null || report.end === null) return `Looking at what can follow: ${states}.`;
   const bounds = listBounds(report.bounds);
   const how = report.end === "limit" ? ", which is the limit" : bounds.length > 0 ? `, up to ${listed(bounds)}` : "";
-  return `Explored for this: ${states}${how}. “One” means exactly one, and every process gets its turn.`;
+  return `Explored for this: ${states}${how}. “One” means exactly one, and only fair runs count.`;
 }
 
 interface Outcome {
@@ -111,7 +111,7 @@ function outcomeOf(finding: EndlessFinding | undefined): Outcome {
     from === null
       ? `violated: it ${steps === 0 ? "is" : "can be"} impossible ${after(steps)}`
       : from === steps
-        ? `violated: everything can stand still ${after(steps)}`
+        ? `violated: a deadlock is possible ${after(steps)}`
         : `violated: a loop of ${counted(steps - from, "step")} can go on forever ${after(from)}`;
   return { sign: "✗", mood: "bad", text };
 }
@@ -122,5 +122,5 @@ function inMatrix({ setting }: Game, { name }: LivenessClaim): string {
   const cell = faults.length === 1 ? crisisMap[algorithm]?.[faults[0]!] : undefined;
   const verdict = cell?.recovers[name];
   if (verdict === undefined || nodes !== 3 || canonical(changes ?? {}) !== canonical(cell?.changes)) return "";
-  return ` The crisis matrix decides it from the beginning on: ${verdict}.`;
+  return ` The crisis matrix checks it from the initial state: ${verdict}.`;
 }

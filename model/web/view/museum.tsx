@@ -103,7 +103,7 @@ export function ExhibitCard({ exhibit, isBuggy, isExplained }: ExhibitCardProps)
             With the bug
           </a>
           <a href={`#museum/${name}/mended`} aria-current={isBuggy ? undefined : "page"}>
-            Mended
+            Fixed
           </a>
         </div>
         <span class="faint">{file}</span>

@@ -59,10 +59,10 @@ export function PlayedCluster({ run, names, onTake }: PlayedClusterProps): JSX.E
       <>
         {!isProcess && <p class="faint">{inWords(selected.message.message)}</p>}
         {possible.length > 0 && <Choices choices={possible} names={names} onTake={take} />}
-        {possible.length === 0 && !isProcess && <p class="faint">It has to wait for its turn.</p>}
+        {possible.length === 0 && !isProcess && <p class="faint">This message cannot be delivered yet.</p>}
         {possible.length === 0 && isProcess && (
           <p class="faint">
-            This game has no fault left for it.{" "}
+            This run allows no further fault for this process.{" "}
             {algorithm.isExhibit !== true && (
               <a href={`#watch/${setting.algorithm}/5`}>In Watch, stop as many as you like.</a>
             )}

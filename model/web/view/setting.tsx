@@ -11,8 +11,8 @@ export const families: Readonly<Record<Family, string>> = {
   raft: "A majority votes: Raft",
   paxos: "A majority votes: Paxos",
   zookeeper: "A majority votes: ZooKeeper",
-  lease: "One place grants the lead",
-  bully: "The highest leads",
+  lease: "A store or a process grants a lease",
+  bully: "The highest process leads",
   ring: "Processes in a ring",
 };
 

@@ -92,7 +92,7 @@ function listDeeds(rules: Rules, moment: Moment, process: ProcessId): readonly D
     ...(isServing && rules.findRequest(process) !== undefined ? [request] : []),
     ["Stop", "fault", { type: "crash", process }],
     status === "paused"
-      ? ["Go on", "repair", { type: "resume", process }]
+      ? ["Resume", "repair", { type: "resume", process }]
       : ["Pause", "fault", { type: "pause", process }],
     isCutOff
       ? ["Repair its links", "repair", { type: "mend", links }]

@@ -42,7 +42,7 @@ export function describePremises({ names }: Rules, moment: Moment, game: Game): 
     "Every order of events from this moment on.",
     down.length > 0 &&
       (restarts + amnesia > 0
-        ? "One stopped process may come back."
+        ? "One stopped process may restart."
         : `${who(down)} ${down.length === 1 ? "stays" : "stay"} stopped.`),
     paused.length > 0 && `${who(paused)} ${paused.length === 1 ? "goes" : "go"} on at once.`,
     moment.cut.length > 0 && (moment.cut.length === 1 ? `The link ${cut} stays cut.` : `The links ${cut} stay cut.`),

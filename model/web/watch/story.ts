@@ -76,7 +76,7 @@ export function describeMoment(rules: Rules, moment: Moment, leaderlessTicks: nu
       return { mood: "outdated", title, text: "It is paused. It does nothing, and notices nothing." };
     }
     if (reached >= majority) return usual;
-    const text = `With itself it reaches only ${reached} of ${size}. It needs ${majority} to get anything agreed.`;
+    const text = `It reaches only ${reached} of ${size} processes, including itself. A majority is ${majority}.`;
     return { mood: "outdated", title, text };
   }
   const running = moment.processes.filter(({ status }) => status === "up");
@@ -145,7 +145,7 @@ export function describeChanges({ names, wiring }: Rules, before: Moment | null,
 const deeds = {
   crash: "is stopped",
   pause: "is paused",
-  resume: "goes on",
+  resume: "resumes",
   restart: "restarts",
   amnesia: "restarts with an empty disk",
   request: "gets a request",
