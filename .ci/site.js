@@ -19,6 +19,9 @@ const questions = {
   heartbeat: /glossary.html#heartbeat/,
   quorum: /glossary.html#quorum/,
   lease: /glossary.html#lease|\/lease.html$/,
+  "kubernetes lease": /stores\/kubernetes.html/,
+  "leader completeness": /invariants\/raft/,
+  "clock skew": /guarantees.html#what-you-can-rely-on/,
   failover: /glossary.html#failover|stores\/index.html#failover/,
   // A plural, a slip of the finger, a name in the code, an option.
   heartbeats: /glossary.html#heartbeat/,
@@ -64,6 +67,11 @@ const topics = {
   "add a node": "hosts/processes.html#change-the-processes",
   "state space explosion": "checker/large-models.html#state-explosion",
   "disaster recovery": "stores/index.html#a-record-that-is-lost",
+  "election safety": "invariants/raft",
+  "election timeout": "hosts/processes.html#failover-time",
+  "disk loss": "#a-lost-file",
+  "ghost variable": "glossary.html#history-variable",
+  jepsen: "guides/test-your-lock.html",
 };
 
 const site = resolve(process.argv[2] ?? "docs/site");
@@ -150,6 +158,12 @@ for (const [name, texts] of Object.entries(apiTexts)) {
   const shown = (await api.locator("main").textContent()).replaceAll(/\s+/g, " ");
   for (const text of texts) if (!shown.includes(text)) problems.push(`${name}.html lacks “${text}”`);
 }
+await api.goto(addressOf("modules/interregnum_hosts_runner.html"));
+const firstInterface = await api
+  .locator(".tsd-signature", { hasText: /^interface/ })
+  .first()
+  .textContent();
+if (!/^interface RunnerOptions\b/.test(firstInterface)) problems.push("the page of the runner hides its options");
 await api.close();
 
 const { count, measured } = await measurePages(phone);
@@ -206,6 +220,33 @@ async function lookAtFront(reducedMotion) {
 for (const motion of ["no-preference", "reduce"]) {
   await lookAtFront(motion).catch(({ message }) => problems.push(`the front page: ${message}`));
 }
+
+// A phone shows every column of the grid.
+async function lookAtGrid() {
+  const front = await browser.newPage({ viewport: phone });
+  await front.goto(addressOf("index.html"));
+  const { x, width } = await front.locator(".grid tr:last-child td:last-child").boundingBox();
+  if (x + width > phone.width) throw new Error("its last column is cut off");
+  await front.close();
+}
+await lookAtGrid().catch(({ message }) => problems.push(`the grid of the front page: ${message}`));
+
+// The course has three clusters, and does not ask the reader to start the explorer.
+async function lookAtCourse() {
+  const course = await browser.newPage({ viewport: phone });
+  await course.goto(addressOf("guides/learn-leader-election.html"));
+  if ((await course.locator("main").textContent()).includes("interregnum explore"))
+    throw new Error("it says how to start it");
+  const frames = await course.locator(".election iframe").all();
+  if (frames.length !== 3) throw new Error(`it has ${frames.length} clusters`);
+  for (const frame of frames) {
+    await frame.scrollIntoViewIfNeeded();
+    await frame.contentFrame().getByRole("button", { name: "Stop the leader" }).click();
+    await frame.contentFrame().getByRole("heading", { name: "Nobody leads." }).waitFor();
+  }
+  await course.close();
+}
+await lookAtCourse().catch(({ message }) => problems.push(`the explorer in the course: ${message}`));
 
 // With keys alone, the menu of a narrow window opens, a group in it, and a page in the group.
 async function openWithKeys(group) {

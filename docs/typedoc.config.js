@@ -65,11 +65,11 @@ const config = {
   // What a module is for comes before the types that it needs.
   groupOrder: ["Documents", "Modules", "Variables", "Functions", "Classes", "*", "References"],
   navigation: { includeGroups: false, includeCategories: false, includeFolders: false, excludeReferences: true },
-  navigationLinks: { Explorer: "explore/index.html", Invariants: "invariants/index.html" },
+  navigationLinks: { Explorer: "explore/index.html", Invariants: "invariants/index.html", API: "modules.html" },
   headings: { readme: false, document: false },
   hideGenerator: true,
   githubPages: false,
-  // The address of the repository is unknown here, so the plugin removes the links to sources.
+  // The address of the repository is unknown here, so the plugin replaces the links to sources.
   disableGit: true,
   sourceLinkTemplate: "{path}",
 };

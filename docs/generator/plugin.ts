@@ -22,16 +22,18 @@ import { locateSources, writeSourcePages } from "./sources.ts";
 import { decorateBlocks } from "./typedoc/blocks.ts";
 import { describeClaims } from "./typedoc/claims.ts";
 import { describeEntries } from "./typedoc/entries.ts";
+import { withExplorer } from "./typedoc/explorer.ts";
 import { fileOf } from "./typedoc/files.ts";
 import { linkCommandsToGuides } from "./typedoc/guides.ts";
 import { sortLargeModules } from "./typedoc/large-modules.ts";
 import { withLinksFromHere } from "./typedoc/links.ts";
 import { wayTo } from "./typedoc/navigation.ts";
+import { putOptionsFirst } from "./typedoc/options-first.ts";
 import { describeReducers } from "./typedoc/reducers.ts";
 import { SiteRouter } from "./typedoc/router.ts";
 import { describeSharedExports } from "./typedoc/shared-exports.ts";
 import { simplifySignatures } from "./typedoc/signatures.ts";
-import { addLinePlaces, linkToSourceLines } from "./typedoc/source-lines.ts";
+import { addLinePlaces, linkDefinition, linkToSourceLines } from "./typedoc/source-lines.ts";
 import { decorateTables } from "./typedoc/tables.ts";
 import { SiteTheme } from "./typedoc/theme.ts";
 import { checkTuples } from "./typedoc/tuples.ts";
@@ -41,6 +43,7 @@ export async function load(app: Application): Promise<void> {
   app.renderer.defineTheme("interregnum", SiteTheme);
   app.renderer.defineRouter("interregnum", SiteRouter);
   writeSourcePages();
+  const sources = locateSources();
   const claims = await exportedClaims();
   checkTuples(app);
 
@@ -53,15 +56,14 @@ export async function load(app: Application): Promise<void> {
     describeReducers(project);
     describeEntries(project);
     linkCommandsToGuides(project);
-    const sources = locateSources();
     for (const page of project.documents ?? []) {
       page.content = linkToSourceLines(page.content, fileOf(page, project), sources);
     }
   });
-  // The address of the repository is unknown, so that there is nothing to link to.
+  // The address of the repository is unknown. So “Defined in” is a link only for the files that the site shows.
   app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }: Context) => {
     for (const reflection of Object.values(project.reflections)) {
-      for (const source of (reflection as DeclarationReflection).sources ?? []) delete source.url;
+      for (const source of (reflection as DeclarationReflection).sources ?? []) linkDefinition(source, sources);
     }
   });
 
@@ -69,6 +71,7 @@ export async function load(app: Application): Promise<void> {
   app.renderer.on(Renderer.EVENT_BEGIN, ({ project }) => {
     project.groups = project.groups?.filter(({ title }) => title !== "Documents") ?? [];
     sortLargeModules(project);
+    putOptionsFirst(project);
     describeSharedExports(project);
     simplifySignatures(project);
   });
@@ -85,7 +88,7 @@ export async function load(app: Application): Promise<void> {
   app.renderer.on(Renderer.EVENT_END_PAGE, (page) => {
     if (page.contents === undefined) return;
     page.contents = withLinksFromHere(
-      addLinePlaces(decorateBlocks(decorateTables(page.contents))),
+      withExplorer(addLinePlaces(decorateBlocks(decorateTables(page.contents)))),
       Object.values(app.options.getValue("navigationLinks")),
     );
     // On a phone, the name of an entry point then wraps after a slash.

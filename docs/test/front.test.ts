@@ -1,31 +1,27 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { frontProgram } from "../generator/typedoc/front.ts";
 import { testSnippets } from "./run-snippets.ts";
 
-/** What the program takes as given: here a cluster of one, whose first job ends it. */
-const before = `import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { freePorts } from "/impl/hosts/test/ports.ts";
-import { createAuthority, issueCertificate } from "/model/cli/cluster/x509.ts";
-const authority = await createAuthority("authority", 1);
-const credentials = { ...(await issueCertificate(authority, "process-a", 1)), ca: authority.cert };
-const [id, dataDir] = ["a", mkdtempSync(join(tmpdir(), "front-"))];
-const processes = { a: \`127.0.0.1:\${(await freePorts(1))[0]}\` };
-const epochs = new Set<number | undefined>();
-let calls = 0;
-async function runJobs(epoch: number | undefined): Promise<void> {
-  epochs.add(epoch);
-  calls += 1;
-  // A job that waits for nothing must not keep timers from running.
-  if (calls === 1) setTimeout(() => void elector.close());
-  if (calls === 100) void elector.close();
-}
+/** The package `pg` is not installed here. So the program is compiled with this declaration, and run with a store in memory. */
+const declared = "declare const pg: { Pool: new () => Parameters<typeof postgres>[0] };";
+const compiled = frontProgram.replace('import pg from "pg";', declared);
+
+const inMemory = frontProgram
+  .replace('import pg from "pg";', "")
+  .replace(/postgres\(.*\)/, "memoryStore()")
+  .replace("postgres", "memoryStore");
+
+/** The first line that the program prints ends it. */
+const before = `const lines: unknown[][] = [];
+const console = {
+  log(...line: unknown[]): void {
+    lines.push(line);
+    void elector.close();
+  },
+};
 `;
-const after = `await elector.close();
-rmSync(dataDir, { recursive: true });
-calls; // 1
-[...epochs].map((epoch) => typeof epoch); // ["number"]
+const after = `lines.map(([text, epoch]) => [text, typeof epoch]); // [["leading in epoch", "number"]]
 `;
 
 describe("the program on the front page of the site", () => {
@@ -33,5 +29,17 @@ describe("the program on the front page of the site", () => {
     expect(frontProgram.trim().split("\n")).toHaveLength(6);
   });
 
-  testSnippets([{ where: "front page", code: before + frontProgram + after }], "front");
+  test("creates the store and the elector as the README does, whose program is tested on PostgreSQL", () => {
+    const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
+    const lines = frontProgram.replace("new pg.Pool()", "pool").match(/^const .*/gm)!;
+    expect(lines.filter((line) => !readme.includes(line))).toEqual([]);
+  });
+
+  testSnippets(
+    [
+      { where: "front page", code: compiled },
+      { where: "front page, in memory", code: before + inMemory + after },
+    ],
+    "front",
+  );
 });

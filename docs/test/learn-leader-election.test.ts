@@ -5,16 +5,17 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
-import { codesOf, open } from "../../model/web/play/address.ts";
-import { lookAhead } from "../../model/web/play/lookahead.ts";
+import { writePlayComment } from "../../model/output/pages/runs.ts";
+import { readTrace } from "../../model/output/trace/read-file.ts";
+import { settingFor } from "../../model/web/play/given.ts";
 import { leadersIn } from "../../model/web/play/ordinary.ts";
 import { act, type Film, goForward, startFilm } from "../../model/web/watch/film.ts";
 import { takeSnapshot } from "../../model/web/watch/story.ts";
+import { addressOfViolation } from "../generator/violation-address.ts";
 import { applyDiff, findEditedFile, makePattern, readBlocks } from "./walkthrough.ts";
 
 const path = "guides/learn-leader-election.md";
 const page = readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
-const addresses = page.match(/(?<=<!-- play: )\S+/g)!;
 
 test("Each of the three algorithms has the same four steps", () => {
   const steps = ["Watch", "Break it", "Read the invariant", "Change one line"];
@@ -43,19 +44,22 @@ test("With the changes of the page, each command prints what the page shows", { 
   }
 });
 
-test.each(addresses.filter((address) => !address.startsWith("watch/")))(
-  "The explorer finds the counterexample of %s",
-  { tags: "long" },
-  (address) => {
-    const { run, claim, problem } = open(address);
-    expect(problem).toBeNull();
-    const { setting } = run.game;
-    const reports = [
-      ...lookAhead({ id: 1, setting, codes: codesOf(run), maxStates: 300_000, about: "beginning", claim }),
-    ];
-    expect(reports.at(-1)!.found.map((way) => way.claim)).toContain(claim);
-  },
-);
+/** A command, its output, perhaps a diagram, and the link that plays its counterexample. */
+const played = /npx interregnum (.*) --trace short\n```\n\n```text\n[^`]*```\n\n(?:!\[.*\n\n)?(<!-- play: .* -->)/g;
+
+test("Each link plays the counterexample that the command above it prints", { tags: "long" }, async () => {
+  const runs = [...page.matchAll(played)];
+  expect(runs).toHaveLength(page.match(/<!-- play:/g)!.length);
+  let expected = page;
+  for (const [, command = "", link = ""] of runs) {
+    const { out } = await recorded([...command.split(" "), "--trace", "json"], { algorithms: registry });
+    const { model, scenario, trace, claim } = readTrace(out, command);
+    const crisis = /--crisis (\S+)/.exec(command)![1]!;
+    const address = addressOfViolation(settingFor(model, crisis, scenario), trace, claim);
+    expected = expected.replace(link, writePlayComment(address));
+  }
+  await expect(expected).toMatchFileSnapshot(`../${path}`);
+});
 
 /** Lets the cluster run, and stops each leader, until no further leader is elected. */
 function listSuccessiveLeaders(from: Film): readonly number[] {
@@ -66,10 +70,9 @@ function listSuccessiveLeaders(from: Film): readonly number[] {
 }
 
 test("In Watch, the ring replaces no leader, Bully each, and Raft while it has a majority", { tags: "long" }, () => {
-  const [ring, bully, raft] = addresses
-    .filter((address) => address.startsWith("watch/"))
-    .map((address) => address.split("/"))
-    .map(([, algorithm, nodes]) => listSuccessiveLeaders(startFilm(algorithm!, Number(nodes))));
+  const [ring, bully, raft] = [...page.matchAll(/<!-- watch: (\S+)\/(\d) -->/g)].map(([, algorithm, nodes]) =>
+    listSuccessiveLeaders(startFilm(algorithm!, Number(nodes))),
+  );
   expect(ring).toEqual([5]);
   expect(bully).toEqual([5, 4, 3, 2, 1]);
   expect(raft).toHaveLength(3);

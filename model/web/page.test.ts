@@ -1,6 +1,6 @@
 // @module-tag long
 /** Tests the page in a real Chromium, as users do. With INTERREGNUM_RUNTIMES=all, a missing browser is a failure. */
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -61,6 +61,20 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await press(page, /^Process \d stopped/);
     await page.getByRole("dialog").getByRole("button", { name: "Restart", exact: true }).click();
     await says(page, /^Process \d leads\.$/);
+  });
+
+  test("A cluster in a frame runs only while it is on the screen, and the reader can stop its leader", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "interregnum-frames-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const frame = `<iframe src="${pathToFileURL(built).href}index.html#embedded/chang-roberts/5" width="600" height="460"></iframe>`;
+    writeFileSync(join(folder, "index.html"), `<h1>Two rings</h1>${frame}<p style="height: 200vh"></p>${frame}`);
+    const page = await opened("", { reducedMotion: "no-preference" }, folder);
+    const [upper, lower] = [page.locator("iframe").first(), page.locator("iframe").last()];
+    await upper.contentFrame().getByRole("button", { name: "Stop the leader" }).click();
+    await upper.contentFrame().getByText("Process 5 is stopped").waitFor();
+    expect(await lower.contentFrame().getByRole("heading").textContent()).toBe("Nobody leads.");
+    await lower.scrollIntoViewIfNeeded();
+    await lower.contentFrame().getByRole("heading", { name: "Process 5 leads." }).waitFor();
   });
 
   test("The start page loads no other script", async () => {
@@ -266,19 +280,30 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await follow(page, "A duplicated vote is counted twice");
     await says(page, "the bug acts here");
     await says(page, "Yes: it has happened.");
-    await follow(page, "Mended");
-    await says(page, "Mended, this run keeps");
+    await follow(page, /^Fixed$/);
+    await says(page, "With the fix, this run satisfies");
     await says(page, /^No(t|,|\.) /);
   });
 
   test("Infinite runs are shown, and so is the violation of a claim that a link names", async () => {
     const page = await opened("#lelann/leader-crash");
-    await page.getByText("Does one always lead again?").click();
-    await says(page, /violated: everything can stand still after 1 step/);
+    await page.getByText("Is there always a leader again?").click();
+    await says(page, /violated: a deadlock is possible after 1 step/);
     await page.getByRole("listitem").filter({ hasText: "Eventually one leader stays" }).getByRole("button").click();
     await says(page, "It can stay like this forever");
     const linked = await opened("#raft/amnesia/3/?one-vote-per-term");
     await says(linked, "It has happened: this violates “one vote per term”");
+  });
+
+  test("A link with steps and a claim plays the violation without the checker", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "interregnum-page-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    for (const name of firstFiles) copyFileSync(built + name, join(copy, name));
+    // No search can answer, since this script has no checker.
+    writeFileSync(join(copy, "checker.js"), "function interregnumChecker() {}");
+    const address = "#raft/amnesia/3/2!t.t.t.o3.o1_1.d1-2.c2.a2_1.d3-2.d2-1.d2-3@0?one-leader-per-epoch";
+    const page = await opened(address, { reducedMotion: "no-preference" }, copy);
+    await says(page, "It has happened: this violates “one leader per epoch”");
   });
 
   test.each([

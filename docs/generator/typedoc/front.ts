@@ -1,12 +1,13 @@
 /** The front page of the site: the README, with a running election and a program after its first paragraph. */
+import { withFirstScreenAsTable } from "./first-screen.ts";
 
-/** The program. `docs/test/front.test.ts` compiles and runs it. */
-export const frontProgram = `import { setTimeout as sleep } from "node:timers/promises";
-import { createElector } from "interregnum/hosts/node";
-const elector = await createElector({ id, processes, dataDir, credentials });
-await elector.lead(async ({ epoch, signal }) => {
-  while (!signal.aborted) await runJobs(epoch).then(() => sleep(100));
-});
+/** The program, with the elector that the README recommends first. `docs/test/front.test.ts` compiles and runs it. */
+export const frontProgram = `import { createStoreElector, postgres } from "interregnum/hosts/store";
+import pg from "pg";
+const store = postgres(new pg.Pool(), { table: "public.interregnum_elections" });
+const elector = await createStoreElector({ store, name: "export", leaseMs: 10_000 });
+// The leader runs this function. Do your work here, until reign.signal aborts.
+await elector.lead(async (reign) => console.log("leading in epoch", reign.epoch));
 `;
 
 /** Where the front page leads to: an address or the file of a page, with a line about it. Six fill rows of 1, 2 or 3. */
@@ -31,14 +32,16 @@ export function makeFrontPage(readme: string, program: string, locate: (file: st
   const cards = ways.map(([to, title, text]) => {
     return `<a href="${to.endsWith(".md") ? locate(to) : to}"><strong>${title}</strong> ${text}</a>`;
   });
-  const hero = `<figure class="hero">
-<iframe src="explore/index.html#front" title="A running election among five processes"></iframe>
+  const hero = `<figure class="election hero">
+<iframe src="explore/index.html#front" title="A running election among four processes that share a database"></iframe>
 ${program}
-<figcaption>The picture runs Raft, as this program does. Click a process (a node) or a link to make it fail.
-The <code>epoch</code> is the fencing token with which you protect your data from split brain.</figcaption>
+<figcaption>Four processes (nodes) compete for a lease in a database, as copies of this program do.
+Click a process or a link to make it fail. The <code>epoch</code> is the fencing token with which you
+<a href="${locate("guides/keep-a-leader.md")}">protect your data from split brain</a>.</figcaption>
 </figure>`;
   const nav = `<nav class="ways" aria-label="Ways into the manual">${cards.join("")}</nav>`;
-  const text = onlyForClones.reduce((html, part) => html.replace(part, ""), readme);
+  const forSite = onlyForClones.reduce((html, part) => html.replace(part, ""), readme);
+  const text = withFirstScreenAsTable(forSite, locate);
   // The sentence before the picture no longer leads up to it.
   return text
     .replace(/(exploring\.html">[^<]*<\/a>):<\/p>/, "$1.</p>")

@@ -19,6 +19,7 @@ export const groups: readonly Group[] = [
     folder: "guides",
     first: [
       "keep-a-leader",
+      "learn-leader-election",
       "cron-job",
       "share-partitions",
       "without-a-database",
@@ -26,7 +27,6 @@ export const groups: readonly Group[] = [
       "import-a-reducer",
       "test-your-lock",
       "check-a-protocol",
-      "learn-leader-election",
     ],
   },
   {

@@ -1,6 +1,6 @@
 /** Links to a line of a reducer. On a git host they lead to its file, and on the site to its page of source code. */
 import { posix } from "node:path";
-import type { CommentDisplayPart } from "typedoc";
+import type { CommentDisplayPart, SourceReference } from "typedoc";
 
 /**
  * The parts of a page, with these links turned into those of the site.
@@ -22,6 +22,13 @@ export function linkToSourceLines(
     if (address === undefined) throw new Error(`docs/${page} links to a line of ${file}, which the site does not show`);
     return { kind: "text", text: `${posix.relative(folder, address)}#${namePlace(file, Number(line))}` };
   });
+}
+
+/** Links the place of a definition to its line, if the site shows its file. Each page of the API is one folder deep. */
+export function linkDefinition(source: SourceReference, sources: ReadonlyMap<string, string>): void {
+  const address = sources.get(source.fileName);
+  if (address === undefined) delete source.url;
+  else source.url = `../${address}#${namePlace(source.fileName, source.line)}`;
 }
 
 /** The HTML of a page, with a place for each line below the heading of a file. `decorateBlocks` must come first. */

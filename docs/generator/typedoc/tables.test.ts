@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { withLinksFromHere } from "./links.ts";
 import { decorateTables } from "./tables.ts";
 
 const makeTable = (...cells: readonly string[]): string =>
@@ -21,9 +20,4 @@ test("A text that fits beside one other column does not fit beside two", () => {
   const text = "takes by SELECT, then UPDATE";
   expect(decorateTables(makeTable(text, "b"))).not.toContain("stacked");
   expect(decorateTables(makeTable(text, "b", "c"))).toContain("stacked");
-});
-
-test("A comment with an address becomes a link to the explorer", () => {
-  const page = withLinksFromHere('<html data-base="../"><!-- play: raft/amnesia/3 -->', []);
-  expect(page).toContain('<a href="../explore/index.html#raft/amnesia/3">');
 });

@@ -5,6 +5,7 @@ import { style } from "../../output/trace/svg/elements.ts";
 import { addressOf, type Opened } from "../play/address.ts";
 import { algorithms } from "../play/game.ts";
 import type { Run } from "../play/run.ts";
+import { Embedded } from "./embedded.tsx";
 import { Front } from "./front.tsx";
 import { Help } from "./help.tsx";
 import { CrisisMap } from "./map.tsx";
@@ -67,6 +68,7 @@ export function App(): JSX.Element | null {
   const problem = view !== null && "problem" in view ? view.problem : null;
   if (view === null) return null;
   if (view.name === "front") return <Front />;
+  if (view.name === "embedded") return <Embedded key={visit} algorithm={view.algorithm} nodes={view.nodes} />;
   return (
     <>
       <style>{style}</style>

@@ -19,10 +19,18 @@ export type About =
   | { readonly view: "map"; readonly cell: MapCell; readonly path: string; readonly showing: Showing }
   | { readonly view: "museum" };
 
+/** A cluster that runs by itself: in Watch, or alone in a frame of the manual. */
+interface ClusterView {
+  readonly name: "watch" | "embedded";
+  readonly algorithm: string;
+  readonly nodes: number;
+  readonly problem: string | null;
+}
+
 /** A view with its content. */
 export type View =
   | { readonly name: "map" | "museum" | "help" | "front"; readonly problem: string | null }
-  | { readonly name: "watch"; readonly algorithm: string; readonly nodes: number; readonly problem: string | null }
+  | ClusterView
   | ({ readonly name: "play"; readonly about?: About } & Opened);
 
 /** The most processes that the picture has room for. */
@@ -34,6 +42,7 @@ export function findView(address: string): View {
   if (address === "map" || address === "museum" || address === "help" || address === "front")
     return { name: address, problem: null };
   if (first === "" || first === "watch") return findWatch(name, second);
+  if (first === "embedded") return { ...findWatch(name, second), name: "embedded" };
   if (first === "map") {
     const cell =
       Object.hasOwn(crisisMap, name) && Object.hasOwn(crisisMap[name]!, second) ? crisisMap[name]![second]! : null;
@@ -54,7 +63,7 @@ export function findView(address: string): View {
   return { name: "play", ...(given === undefined ? open(address) : openGiven(given)) };
 }
 
-function findWatch(name: string, size: string): View {
+function findWatch(name: string, size: string): ClusterView {
   const usual = "own" in algorithms ? "own" : "raft";
   const algorithm = Object.hasOwn(algorithms, name) ? name : usual;
   const isSize = /^\d+$/.test(size) && Number(size) >= 2 && Number(size) <= mostNodes;

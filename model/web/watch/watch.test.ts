@@ -128,7 +128,7 @@ test("A request is committed with a majority; that of a leader which is cut off 
 test("The cluster of the front page elects one leader after another, and has at most one process down", {
   tags: ["long", "gate"],
 }, () => {
-  let film = startFilm("raft-production", 5);
+  let film = startFilm("record-lease", 5);
   for (let beat = 0; beat < 200; beat++) film = goForwardWithCrashes(film);
   const all = film.frames.map(({ moment }) => moment.processes);
   const leaders = all.flat().filter(({ process, leadership }) => leadership.leader === process);
