@@ -20,6 +20,7 @@ export const groups: readonly Group[] = [
     folder: "guides",
     first: [
       "keep-a-leader",
+      "learn-leader-election",
       "cron-job",
       "share-partitions",
       "without-a-database",
@@ -27,7 +28,6 @@ export const groups: readonly Group[] = [
       "import-a-reducer",
       "test-your-lock",
       "check-a-protocol",
-      "learn-leader-election",
     ],
   },
   {

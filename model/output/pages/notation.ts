@@ -34,8 +34,8 @@ const vacuous = "true only vacuously here; the section of the claim says what di
 /** Markdown: what the field calls these faults, where it has another word. */
 export function explainFaults(explored: readonly Explored[]): readonly string[] {
   const renamed = explored.filter(({ name, isFault }) => isFault && nameFault(name) !== name);
-  const names = renamed.map(({ name }) => `${nameFault(name)} (*${name}*)`);
-  return names.length === 0 ? [] : [`The rows have our names for ${listed(names)}.`];
+  const names = renamed.map(({ name }) => `*${name}* is “${nameFault(name)}”`);
+  return names.length === 0 ? [] : [`In the words of the field, ${listed(names)}.`];
 }
 
 const signs: readonly (readonly [sign: string, meaning: string, found?: RegExp])[] = [
