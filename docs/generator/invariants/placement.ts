@@ -22,17 +22,25 @@ const aboutOptions: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** What the literature on an algorithm calls its epochs; `undefined` if it has none. */
+/** What these algorithms call the number that keeps rising. The leaders of the last two have no epoch. */
+const epochWords: Readonly<Record<string, string>> = {
+  raft: "term",
+  "raft-production": "term",
+  "raft-log": "term",
+  synod: "ballot",
+  "itai-rodeh": "round",
+};
+
+/** What an algorithm calls its epochs; `undefined` if it has none. */
 export function nameEpoch({ algorithm, model }: Pick<Row, "algorithm" | "model">): string | undefined {
-  if (model.epochs === undefined) return undefined;
-  return algorithm.startsWith("raft") ? "term" : "epoch";
+  return model.epochs === undefined ? undefined : (epochWords[algorithm] ?? "epoch");
 }
 
-/** A claim that all algorithms share speaks of epochs. On the pages about Raft it speaks of terms, and without epochs of none. */
+/** A claim that all algorithms share speaks of epochs. For Raft it speaks of terms, and of neither if leaders have none. */
 export function inOwnWords<C extends Claim>(claim: C, row: Pick<Row, "algorithm" | "model">): C {
   const epoch = nameEpoch(row);
-  if (epoch === undefined) return { ...claim, words: claim.words.replace("the leader of an epoch", "a leader") };
   if (epoch === "epoch") return claim;
+  if (epoch !== "term") return { ...claim, words: claim.words.replace("leaders of the same epoch", "leaders") };
   const translate = (text: string): string => text.replaceAll(/\b(a)n epoch/gi, "$1 term").replaceAll("epoch", "term");
   const title = translate(findTitle(claim) ?? claim.name);
   return { ...claim, words: translate(claim.words), ...(title !== claim.name && titled(claim.name, title)) };
