@@ -31,7 +31,8 @@ export function grouped(
   const withPagesBelow = ({ file, element }: Page): NavigationElement => {
     const below = pages.filter((page) => findParent(page.file, files) === file);
     const children = below.sort(compare).map((page) => shortened(page.element));
-    return children.length === 0 ? shortened(element) : { ...element, children };
+    if (children.length === 0) return shortened(element);
+    return { ...(file.startsWith("invariants/") ? shortened(element) : element), children };
   };
   const top = pages.filter((page) => !isBelow(page));
   return groups.map(({ title }, group) => {

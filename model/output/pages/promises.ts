@@ -80,12 +80,12 @@ function summarizeEvidence({ claim, proof }: Explained, { explored, election }: 
   const reach = election?.epoch === undefined || cells.length === 0 ? "without bounds" : `for all ${election.epoch}s`;
   const checks = [
     ...(holding.length > bounded ? [`${reach} ${place(holding.length - bounded)}`] : []),
-    ...(bounded > 0 ? [`within bounds ${place(bounded)}`] : []),
+    ...(bounded > 0 ? [`within bounds ${holding.length > bounded ? `in ${bounded}` : place(bounded)}`] : []),
   ];
   const proved = cells.length - unproved.length;
   const sentences = [
     ...(proof !== undefined && proved > 0 ? [`[Proved](#proof) ${place(proved)}.`] : []),
-    ...(checks.length === 0 ? [] : [`Checked ${checks.join(", and ")}.`]),
+    ...(checks.length === 0 ? [] : [`Checked ${checks.join(", ")}.`]),
     ...(undecided.length === 0
       ? []
       : [`Undecided under ${nameFaults(undecided.map(({ explored }) => explored.name))}.`]),
