@@ -1,6 +1,6 @@
 // @module-tag long
 // @module-tag gate
-/** The committed pages are what the generator writes today. Nothing is explored: results are pinned, traces stored. */
+/** The committed pages are what the generator writes today. Results are pinned, and traces are stored. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { rows } from "../../model/catalogue/index.ts";
@@ -113,7 +113,7 @@ test.each(rows.filter(({ id, algorithm }) => id === algorithm))(
     const promised = model.claims.filter(({ kind, under }) => kind !== "sometimes" && under.length > 0);
     const linked = [...opening!.matchAll(/^\| \[.*?#([\w-]+)\) \|/gm)].map(([, place]) => place);
     expect(linked).toEqual(expect.arrayContaining([...placeClaims(promised).values()]));
-    expect(opening).not.toMatch(/Violated|Not tested\./);
+    expect(opening).not.toMatch(/Violated|Not tested/);
     expect(page).not.toMatch(/It is never promised|^## (Variant|What was explored|Further scenarios)/m);
   },
 );
@@ -129,9 +129,22 @@ test("The opening of a page on an algorithm without epochs does not speak of the
 
 test("The opening on Raft says what holds in a partition", async () => {
   const page = (await getPages()).get("invariants/raft.md")!;
-  expect(/^- \*\*Partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
-    `"- **Partition**: Two processes can lead at once, but in different terms, so the term works as a fencing token. Not promised, and can fail: [at most one leads](#at-most-one-leads). Every other promise applies. Afterwards, one process leads permanently."`,
+  expect(/^- \*\*A partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
+    `"- **A partition:** Two processes can lead at once, but in different terms, so the term works as a fencing token. The minority cannot elect a leader on its own. Not promised, and can fail: [at most one leads](#at-most-one-leads). Every other safety promise applies. Afterwards, one process leads permanently."`,
   );
+});
+
+test("The opening says “never two leaders” only if that is proved for any number of the fault", async () => {
+  const pages = await getPages();
+  const readRestart = (id: string): string => /^- \*\*A restart.*/m.exec(pages.get(`invariants/${id}.md`)!)![0];
+  expect(readRestart("record-lease")).toContain("There are never two leaders at once.");
+  for (const id of ["raft", "raft-log", "token-ring"]) expect(readRestart(id)).toContain("but several may.");
+});
+
+test("The opening tells the token ring from Raft, and counts a promise that no row decides by its premises", async () => {
+  const pages = await getPages();
+  expect(pages.get("invariants/token-ring.md")).toMatch(/^- \*\*A partition.*Each side can elect a leader/m);
+  expect(pages.get("invariants/raft-log.md")).toMatch(/^- \*\*A lost disk.*Not promised: .*new voters have caught up/m);
 });
 
 /** The first sentence on the premises in the section at a place, without its exceptions. */

@@ -1,7 +1,6 @@
 /** What a page of the manual calls a claim, and on which of its two pages the claim stands. */
 import type { Row } from "../../../model/catalogue/index.ts";
-import { isPromise } from "../../../model/output/pages/promises.ts";
-import type { Explained } from "../../../model/output/pages/subject.ts";
+import { type Explained, isPromise } from "../../../model/output/pages/subject.ts";
 import { standardClaimNames } from "../../../model/output/text/standard-names.ts";
 import type { Claim } from "../../../spec/claim.ts";
 import { findTitle, titled } from "../../../spec/titles.ts";

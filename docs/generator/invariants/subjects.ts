@@ -1,11 +1,9 @@
 /** Gathers what the page of an algorithm says: claims and reasons, pinned results, proofs and known bugs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { type Row, rows } from "../../../model/catalogue/index.ts";
-import { pinned, pinnedRecoveries } from "../../../model/catalogue/pins.ts";
 import { addReason, findReasons } from "../../../model/catalogue/reasons.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { withWitnesses } from "../../../model/checker/index.ts";
-import { mapOf } from "../../../model/matrix/map.ts";
 import { exhibits } from "../../../model/museum/index.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
 import { placeClaims } from "../../../model/output/pages/page.ts";
@@ -14,7 +12,6 @@ import { isEverythingBut } from "../../../model/output/pages/premises.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
 import {
   type Counterexample,
-  type Election,
   type Explained,
   listFailures,
   listResults,
@@ -27,10 +24,11 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { drawSequence } from "../pictures/sequence.ts";
 import type { Counterexamples } from "./counterexamples.ts";
+import { readElection } from "./election.ts";
 import { lessons } from "./lessons/index.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { addMajorities } from "./majorities.ts";
-import { inOwnWords, nameEpoch, place } from "./placement.ts";
+import { inOwnWords, place } from "./placement.ts";
 import { describeProof, writeProofs } from "./proofs.ts";
 import { addRecovery } from "./recovery.ts";
 import { listDeclarations } from "./reducer-source.ts";
@@ -42,7 +40,6 @@ export const origin = "<!-- Written by `npm run docs:pages`. Do not edit. -->";
 
 const root = new URL("../../../", import.meta.url);
 const findPredicate = indexFolder("spec");
-const map = mapOf(pinned, pinnedRecoveries);
 
 /** Finds the predicates of claims in a folder, given by its path from the root of the repository. */
 export function indexFolder(...folders: readonly string[]): FindPredicate {
@@ -105,16 +102,6 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
 /** A title that is no proper name needs an article: “Invariants of the token ring”. */
 function nameInSentence(title: string): string {
   return title.replace(/^The /, "the ").replace(/^(Token ring|Lease)\b/, (noun) => `the ${noun.toLowerCase()}`);
-}
-
-/** The answers of the crisis matrix for a row. */
-function readElection(row: Row): Election {
-  const answers = Object.values(map[row.id]!).map(({ crisis, marks: [leaders, recovery] }) => ({
-    fault: crisis,
-    leaders,
-    recovery,
-  }));
-  return { answers, recoveryLink: "../concepts/matrix.md", epoch: nameEpoch(row) };
 }
 
 /** @param earlier - the rows that the page has shown before it */

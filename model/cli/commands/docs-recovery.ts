@@ -11,6 +11,7 @@ import {
 import { formatMark, isOpen, type Mark, markOf, markRecovery, markSafety } from "../../matrix/marks.ts";
 import { countTicks, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
+import type { FaultAnswers } from "../../output/pages/subject.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { breachCommandOf } from "../report/found.ts";
 import { describeBounds } from "../report/left-out.ts";
@@ -35,14 +36,13 @@ function findCells(faults: readonly Gathered[], question: PageQuestion): readonl
 }
 
 /** The answers of `matrix` under one fault. */
-export interface FaultAnswers {
-  readonly fault: string;
+interface FaultMarks extends FaultAnswers {
   readonly leaders: Mark;
   readonly recovery: Mark;
 }
 
 /** How many can lead under each fault, and whether one leads again. */
-export function listAnswers(faults: readonly Gathered[], question: PageQuestion): readonly FaultAnswers[] {
+export function listAnswers(faults: readonly Gathered[], question: PageQuestion): readonly FaultMarks[] {
   const cells = findCells(faults, question);
   return faults.map(({ entry: { crisis } }) => {
     const cell = cells.find(({ entry }) => entry.crisis === crisis);

@@ -89,7 +89,12 @@ export function gatherSubject(
         : [`Parameters: ${writeCode(JSON.stringify(parameters))}`]),
       ...gaps.map(escapeText),
     ],
-    election: answers && { answers, recoveryLink: "#recovery-from-faults", epoch: hasTerms ? "term" : undefined },
+    election: answers && {
+      answers,
+      recoveryLink: "#recovery-from-faults",
+      epoch: hasTerms ? "term" : undefined,
+      hasStore: protocol.model.store !== undefined,
+    },
     leftOut: leftOut.map(escapeText),
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")

@@ -36,17 +36,20 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(page.split(/^## /m)[1]).toMatchInlineSnapshot(`
     "Promises
 
+    What a single fault does to 3 processes:
+
+    - **A partition:** One such fault never gives two leaders at once. Every safety promise applies. Afterwards, there may never be exactly one leader again.
+    - **A restart** (*crash and return*): One such fault never gives two leaders at once. Every safety promise applies. Afterwards, there may never be exactly one leader again.
+    - **A pause** (*paused process*): One such fault never gives two leaders at once. Every safety promise applies. Afterwards, one process leads permanently.
+    - **A lost disk** (*amnesia*): There can be two leaders (split brain), and no fencing token protects your data. Not promised, and can fail: [leaders are chosen](#leaders-are-chosen) and [at most one leads](#at-most-one-leads). Afterwards, there may never be exactly one leader again.
+
     | promise | statement | assumes | evidence |
     | --- | --- | --- | --- |
     | [Leaders are chosen](#leaders-are-chosen) | Only the process that the judge has chosen leads. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
     | [Mutual exclusion: at most one leads](#at-most-one-leads) | At most one process leads at any time. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
-    | [Liveness: recovery](#recovery-from-faults) | After the last fault, one process leads permanently. | A single fault that the evidence does not name, and timely messages after it. | Checked in 9 scenarios. **Stuck** under crash-stop, crash-recovery and 7 more. |
+    | [Recovery (checked, not promised)](#recovery-from-faults) | After the last fault, one process leads permanently. | Only one of: no faults, duplicated message, reordered messages, asynchronous network, paused process, fast clock, partial partition, late messages, four nodes. Then timely messages. | Checked in 9 scenarios. **Stuck** under crash-stop, crash-recovery and 7 more. |
 
-    - **Crash-recovery** (*crash and return*): There are never two leaders at once. Every promise applies. Afterwards, there may never be exactly one leader again.
-    - **Partition**: There are never two leaders at once. Every promise applies. Afterwards, there may never be exactly one leader again.
-    - **Disk loss** (*amnesia*): There can be two leaders (split brain), and no fencing token protects your data. Not promised, and can fail: [leaders are chosen](#leaders-are-chosen) and [at most one leads](#at-most-one-leads). Afterwards, there may never be exactly one leader again.
-
-    A *promise* is a property (*claim*) that is guaranteed under its assumptions (*premises*). Where a row only rules out some faults, all others may occur in any number. *Checked* means that the model checker tried every order of events of 3 processes, in [18 fault scenarios](#results) one at a time. See [what it left out](#what-was-explored).
+    A *promise* is a property (*claim*) that is guaranteed under its assumptions (*premises*). Where a safety promise only rules out some faults, all others may occur in any number. *Checked* means that the model checker tried every order of events in [18 small scenarios](#results) with 3 or 4 processes. *Within bounds* means that it left out some runs, such as long ones: see [what was explored](#what-was-explored).
 
     "
   `);
@@ -87,13 +90,13 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   expect(page).toContain("**Why it should hold.**");
   const [, opening] = page.split(/^## /m);
   expect(opening).toContain("| Any faults may occur. | **Violated** under disk loss and lost write. |");
-  expect(opening).toMatch(/Disk loss.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
+  expect(opening).toMatch(/A lost disk.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
   expect(page).toContain(", **within its premises**, a shortest counterexample");
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | undecided | undecided |");
   expect(limited).toContain("| partition | undecided | undecided |");
   expect(limited).toMatch(/^\| \[Leaders are chosen\].*Undecided under crash-stop/m);
-  expect(limited).toMatch(/^- \*\*Partition.*Undecided: \[leaders are chosen\]/m);
+  expect(limited).toMatch(/^- \*\*A partition.*Undecided: \[leaders are chosen\]/m);
   // A search in rounds sees all of a few states before it looks at the limit.
   expect(limited).toContain("| calm | ✓ | ✓ |");
 });
@@ -211,6 +214,7 @@ test("After Ctrl-C, the finished faults get a page of their own, and the whole p
 
 test("The results say how late the messages are", { tags: ["long", "gate"] }, async () => {
   const page = await document("late", guide, "--crisis", "late-messages", "--nodes", "2");
+  expect(page).toContain("| Only one of: late messages. Then timely messages. |");
   expect(page).toMatch(/## Results\n\n.*at most 2 late ticks under \*late messages\*/);
 });
 

@@ -48,6 +48,12 @@ function sortPremises(claim: Claim, all: readonly Explored[]): Premises {
   };
 }
 
+/** Markdown: that these faults do not occur. After a single “no”, the end of a long list would read as a demand. */
+export function ruleOut(faults: readonly string[]): string {
+  const names = faults.map((fault) => escapeText(nameFault(fault)));
+  return names.length > 2 ? `none of: ${names.join(", ")}` : `no ${listed(names, "or")}`;
+}
+
 /** Markdown: what a promise assumes, in the words of the field and short enough for a table. */
 export function summarizePremises(claim: Claim, all: readonly Explored[]): string {
   const { broad, hasKnown, once, often, own, allowsLateStarts } = sortPremises(claim, all);
@@ -56,8 +62,8 @@ export function summarizePremises(claim: Claim, all: readonly Explored[]): strin
   const narrow = [...single, ...alone];
   const choices = [
     ...broad.map((crisis) => {
-      const spared = listSpared(crisis).map(nameFault);
-      return spared.length === 0 ? "any faults may occur" : `no ${listed(spared, "or")}`;
+      const spared = listSpared(crisis);
+      return spared.length === 0 ? "any faults may occur" : ruleOut(spared);
     }),
     ...(hasKnown && broad.length === 0 ? ["no fault"] : []),
     ...narrow,
@@ -66,9 +72,9 @@ export function summarizePremises(claim: Claim, all: readonly Explored[]): strin
   const needs = findNeeds(claim);
   return [
     `${capitalize(choices.join("; or "))}.`,
-    ...(allowsLateStarts ? [] : ["All start together."]),
+    ...(allowsLateStarts ? [] : ["No process starts late."]),
     ...(needs === undefined ? [] : [`Applies with ${escapeText(needs)}.`]),
-    ...(isLiveness(claim) && claim.kind !== "recoverable" ? ["A fair run."] : []),
+    ...(isLiveness(claim) && claim.kind !== "recoverable" ? ["A fair scheduler."] : []),
   ].join(" ");
 }
 

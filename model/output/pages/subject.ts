@@ -139,10 +139,22 @@ export interface Answer {
   readonly isWithinBounds: boolean;
 }
 
+/** How many can lead under a fault, and whether one leads again. */
+export interface FaultAnswers {
+  readonly fault: string;
+  readonly leaders: Answer;
+  /** Markdown: further sentences on the leaders. */
+  readonly remarks?: readonly string[];
+  readonly recovery: Answer;
+}
+
 /** What the crisis matrix says about a protocol that has leaders. */
 export interface Election {
-  /** For each fault: how many can lead, and whether one leads again. */
-  readonly answers: readonly { readonly fault: string; readonly leaders: Answer; readonly recovery: Answer }[];
+  readonly answers: readonly FaultAnswers[];
+  /** Whether one of its processes is a store. */
+  readonly hasStore: boolean;
+  /** Set if no claim says that at most one leads, not even under another name. */
+  readonly lacksMutualExclusion?: boolean;
   /** The address of the answers on recovery. */
   readonly recoveryLink: string;
   /** What the protocol calls its epochs, such as `term`; `undefined` if it has none. */
@@ -198,6 +210,11 @@ export interface Variant extends Pick<Subject, "title" | "claims" | "explored"> 
 export interface Result {
   readonly explored: Explored;
   readonly finding: Finding;
+}
+
+/** Whether a claim is made under any faults. The others are probes, which are checked to show where they hold. */
+export function isPromise({ claim }: Explained): boolean {
+  return claim.under.length > 0;
 }
 
 /** The results for a claim in all explorations that decided it. */

@@ -36,7 +36,7 @@ export const crisisAliases: Aliases = addAliases(standardFaultNames, {
   "paused process": ["pause", "a pause", "GC pause"],
   "fast clock": ["clock drift", "clock skew"],
   "missing link": ["missing link: 2 to 3", "one link down", "a link is down"],
-  "late messages": ["delay"],
+  "late messages": ["delay", "bounded delay"],
 });
 
 /** The names of claims in the literature, and those that the pages on Raft give them. */

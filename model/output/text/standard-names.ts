@@ -9,7 +9,7 @@ export const standardFaultNames: Readonly<Record<string, string>> = {
   "slow network": "asynchronous network",
   "torn step": "crash during a send",
   "missing link": "partial partition",
-  "late messages": "bounded delay",
+  "store crash": "permanent loss of the store",
 };
 
 /** By the name of a built-in claim. The section of the claim on its page names the paper. */

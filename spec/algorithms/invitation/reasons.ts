@@ -4,7 +4,7 @@ import { invitationSteps } from "./steps.ts";
 /** Why the claims about the Invitation algorithm hold. */
 export const invitationReasons: Reasons = {
   argument: [
-    "This algorithm does not try to have a single leader. Processes form groups, which split and merge as links fail and recover. Its promises are about each group: the group's number belongs to one process, so there is “one leader per epoch”, and its “members are known” to that process. None of this depends on time.",
+    "This algorithm does not try to have a single leader. Processes form groups, which split and merge as links fail and recover. Its promises are about each group: the group's number belongs to one process, so there is “one leader per epoch”. Also, “members are known”. None of this depends on time.",
   ],
   claims: {
     "one leader per epoch":

@@ -4,7 +4,7 @@ import { bareTokenRingSteps, tokenRingSteps } from "./steps.ts";
 /** Why the claims about the token ring hold. */
 export const tokenRingReasons: Reasons = {
   argument: [
-    "The process that receives a token leads. A token that seems lost is replaced, so there can be several, and each has a number, its generation. Each number belongs to one maker, and “a token is given to one” process, so there is “one leader per epoch” on any network. The claim “at most one leads” also needs timers that never suspect a working leader. The ring needs no majority, so both sides of a partition can elect a leader.",
+    "The process that receives a token leads. A token that seems lost is replaced, so there can be several, and each has a number, its generation. Each number belongs to one maker, and “a token is given to one”, so there is “one leader per epoch” on any network. The claim “at most one leads” also needs timers that never suspect a working leader. The ring needs no majority, so both sides of a partition can elect a leader.",
   ],
   claims: {
     "one leader per epoch":

@@ -4,7 +4,7 @@ import { viewstampedSteps } from "./steps.ts";
 /** Why the claims about Viewstamped Replication hold. */
 export const viewstampedReasons: Reasons = {
   argument: [
-    "The number of a view names its primary, so “one leader per epoch” needs no votes. The hard part is that “committed operations stay”, although logs are kept only in memory. An operation is committed on a majority, and a new primary takes the best log of a majority, so “leaders have what is committed”. A process that has lost its log must not count in such a majority until “recovered processes are up to date”.",
+    "The number of a view names its primary, so “one leader per epoch” needs no votes. The hard part is that “committed operations stay”, although logs are kept only in memory. An operation is committed on a majority, and a new primary takes the best log of a majority, so “leaders have what is committed”. A process that has lost its log must not count in such a majority until it has recovered, and “recovered processes are up to date”.",
   ],
   claims: {
     "committed operations stay":

@@ -163,7 +163,7 @@ const recordLease: RecoveryLesson = {
 
 const paxos: RecoveryLesson = {
   reason:
-    "A follower watches its leader with the timer `silence`. When this timer fires, the follower begins the next epoch and proposes in a new synod. A process that knows no leader of its epoch tries a higher ballot whenever its timer `proposal` fires, so a failed ballot is followed by another. A process that promises a higher ballot gives up its own and backs off until that timer fires again. Both phases fit into one tick, so the proposer with the highest ballot finishes before the others try again. The winner stays, because it repeats `chosen` at every tick, which restarts the timers of its followers. A leader of an earlier epoch steps down as soon as it sees the later epoch.",
+    "A follower watches its leader with the timer `silence`, whose duration differs between processes by their `rank`, their place in the list of processes. When this timer fires, the follower begins the next epoch and proposes in a new synod. A process that knows no leader of its epoch tries a higher ballot whenever its timer `proposal` fires, so a failed ballot is followed by another. A process that promises a higher ballot gives up its own and backs off until that timer fires again. Both phases fit into one tick, so the proposer with the highest ballot finishes before the others try again. The winner stays, because it repeats `chosen` at every tick, which restarts the timers of its followers. A leader of an earlier epoch steps down as soon as it sees the later epoch.",
   lines: {
     "watches its leader": [["paxos", "timers:"]],
     "begins the next epoch": [["paxos/step", 'timer: "silence"'], ["succeed"]],
@@ -223,7 +223,7 @@ const viewstamped: RecoveryLesson = {
   },
   premises: [
     "A majority of the processes is up and is not recovering, and all processes that are up reach each other. Viewstamped Replication needs no random timeouts.",
-    epochsAreKept,
+    `A disk holds the number of the view, which is the epoch, but no log. ${epochsAreKept}`,
   ],
   limits:
     "On a slow network, a backup can time out although the primary is up, so the processes can take turns forever. If the primary and one of its two backups are recovering at the same time, neither gets enough answers, and nobody leads again. The missing link of the matrix is between the two backups, so it causes no view change.",
@@ -231,7 +231,7 @@ const viewstamped: RecoveryLesson = {
 
 const zookeeper: RecoveryLesson = {
   reason:
-    "A follower that hears no leader for three ticks begins a new round and votes for itself, and so does a leader that no quorum answers. A process repeats its vote until a quorum shares it, enters any later round that it hears of, and adopts every better vote. Votes are ordered by their logs and then by the numbers of the processes, so there is no tie. A tick after a quorum has the same vote, the round is over, unless a better vote has arrived. If the winner then gets no quorum for its epoch and its log, the timer `patience` fires and another round begins. The winner stays, because its heartbeats restart this timer in its followers, and their answers restart its own. The winner and its followers answer any further vote with the winner's name, so a process that is still looking does not disturb them.",
+    "A follower that hears no leader for three ticks begins a new round and votes for itself, and so does a leader that no quorum answers. A process repeats its vote until a quorum shares it, enters any later round that it hears of, and adopts every better vote. Votes are ordered by epoch, then by log, and then by the number of the process, so there is no tie. A tick after a quorum has the same vote, the round is over, unless a better vote has arrived. If the winner then gets no quorum for its epoch and its log, the timer `patience` fires and another round begins. The winner stays, because its heartbeats restart this timer in its followers, and their answers restart its own. The winner and its followers answer any further vote with the winner's name, so a process that is still looking does not disturb them.",
   lines: {
     "begins a new round": [["step", 'timeout("patience")']],
     "repeats its vote": [
