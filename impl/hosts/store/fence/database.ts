@@ -1,10 +1,10 @@
 /** What a fence needs from a pool, and what the transactions of all clients share. */
 import { HostError } from "../../portable/error.ts";
 import { warn } from "../../warnings.ts";
-import type { FenceRow, RowPlace, Run } from "./row.ts";
+import type { Begin, FenceRow, RowPlace, Run } from "./row.ts";
 
 /** Gets the client for the user's work, and a function for our own statements in the same transaction. */
-export type Body<Value> = (client: object, run: Run) => Promise<Value>;
+export type Body<Value> = (client: object, run: Run, begin?: Begin) => Promise<Value>;
 
 /** Whether the server is working on the commit. `ask` uses another connection than the transaction. */
 export type CommitCheck = (ask: Run) => Promise<boolean>;

@@ -5,7 +5,15 @@ import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
 import { type Adopted, type Body, type CommitCheck, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
-import { connectionEnded, type FenceRow, patienceMs, type RowLock, type RowPlace, type Run } from "./row.ts";
+import {
+  type Begin,
+  connectionEnded,
+  type FenceRow,
+  patienceMs,
+  type RowLock,
+  type RowPlace,
+  type Run,
+} from "./row.ts";
 import { limitStatements, Silence } from "./time-limit.ts";
 
 /** The isolation level of a transaction. */
@@ -54,8 +62,12 @@ const kinds: Readonly<Record<string, Kind>> = { isolation: "string" };
 export function createFence<Client>(database: Database, row: FenceRow, place: RowPlace, epoch: number): Fence<Client> {
   const { name, isReadOnly } = place;
 
-  async function withLock<Value>(run: Run, use: (held: RowLock) => Promise<Value>): Promise<Value> {
-    const held = await row.lock(run, epoch);
+  async function withLock<Value>(
+    run: Run,
+    begin: Begin | undefined,
+    use: (held: RowLock) => Promise<Value>,
+  ): Promise<Value> {
+    const held = await row.lock(run, epoch, begin);
     try {
       return await use(held);
     } finally {
@@ -69,7 +81,7 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
 
   /** Runs the work of `protect` under the lock. */
   function runProtected<Value>(adopted: Adopted, work: () => Value | PromiseLike<Value>): Promise<Value> {
-    return withLock(adopted.run, async (held) => {
+    return withLock(adopted.run, undefined, async (held) => {
       checkEpoch(held);
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
       await adopted.prepare?.();
@@ -101,7 +113,7 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
    */
   async function explain(error: unknown): Promise<unknown> {
     if (error instanceof Silence || (error instanceof HostError && error.code === "fenced")) return error;
-    const readEpoch = (_client: object, run: Run): Promise<number | null> => withLock(run, async (held) => held.epoch);
+    const readEpoch: Body<number | null> = (_client, run, begin) => withLock(run, begin, async (held) => held.epoch);
     const read = (): Promise<number | null> => askTwice(() => database.transact("read committed", readEpoch), epoch);
     let stored = await read();
     // A later leader first ends the connection, and then raises the fence. The read may have come between the two.
@@ -120,8 +132,8 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
       }
       /** The lock of the transaction, once nothing but its commit is left. */
       let committing: RowLock | undefined;
-      const body: Body<Value> = (client, run) =>
-        withLock(run, async (held) => {
+      const body: Body<Value> = (client, run, begin) =>
+        withLock(run, begin, async (held) => {
           checkEpoch(held);
           const value = await awaitList(await work(client as Client));
           if (!(await held.isHeld("last"))) throw new EarlyEnd();

@@ -103,7 +103,7 @@ export async function transactOn<Value>(
   const judge: Judge = (text) => (isOver ? describeLateStatement() : workGuard.judge(text));
   try {
     await begin();
-    const value = await workGuard.watch(body(guard(connection, judge), run));
+    const value = await workGuard.watch(body(guard(connection, judge), run, begin));
     isOver = true;
     await run("commit", probe);
     return value;

@@ -6,33 +6,65 @@
  * agree on one thing only, which both systems call certification: if two transactions write the same row, and neither
  * has seen the other, the later one is rolled back at its commit.
  *
- * So each fenced transaction must write a row that the next raise writes too. If that were the fence's own row, the
- * transactions of one leader would run one at a time, and abort each other across nodes. A fence therefore has 32
- * further rows, its *lanes*. A transaction writes one lane, and a raise writes all of them.
+ * So each fenced transaction must write a row that the next raise writes too. Each transaction writes the row of its
+ * connection, which no other transaction uses, and a raise deletes the rows of all earlier epochs. But a raise cannot
+ * delete a row that its node has not seen yet. So a connection first *registers* its row for the epoch, in a
+ * transaction that also writes one of 32 rows with fixed keys, the *lanes*. A raise has three steps:
+ *
+ * 1. It writes the fence's own row. That stops a busy old leader, whose commits could make the other steps fail for ever.
+ * 2. It writes all lanes. This fails until its node has applied all registrations, and no earlier epoch can register later.
+ * 3. It reads the rows of the connections, and deletes them. This fails until its node has applied their transactions.
  *
  * The invariant: the cluster never commits a transaction after a raise that the transaction has not seen. For example,
- * a transaction reads the epoch 1 on node A, and writes lane 7. Node B raises the fence to 2.
+ * a transaction reads the epoch 1 on node A, and node B raises the fence to 2. Both write a lane or a registered row.
  *
  * - If the raise is certified first, the transaction is rolled back, however late node A applies the raise.
  * - If the transaction is certified first, the raise fails until node B has applied it. So the new leader reads it.
  *
+ * `fence.transaction` commits the registration before the work, and repeats it after a conflict. `protect` cannot
+ * commit, so there the first transaction of a connection keeps its lane.
+ *
  * The column `connection_id` tells the rows apart. Each node numbers its connections by itself, so the row of a
  * connection has the node's number in its high 32 bits. The lanes have numbers above those of all nodes.
  */
+import { randomInt } from "node:crypto";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { errors } from "./mysql-errors.ts";
-import { mark, type Run, selectMarked } from "./row.ts";
+import { findMarked, mark, type Run, selectMarked } from "./row.ts";
+import { pause } from "./time-limit.ts";
 
 /**
- * The values of `connection_id` for the lanes. Version 0.5.0 takes them for connections, and MySQL's `kill` reads only
- * the low 32 bits, so those are high too.
+ * A row after the lanes, which only a raise writes. When InnoDB skips a locked row, it locks the gap after it. After
+ * the last lane, that gap would be the place for the rows of a new fence.
  */
-export const lanes: readonly string[] = Array.from({ length: 32 }, (_, at) => `${2n ** 63n - 1n - BigInt(at)}`);
+const endOfLanes = 2n ** 63n - 1n;
+
+/**
+ * The values of `connection_id` for the lanes, in rising order. Version 0.5.0 takes them for connections, and MySQL's
+ * `kill` reads only the low 32 bits, so those are high too.
+ */
+const lanes: readonly string[] = Array.from({ length: 32 }, (_, at) => `${endOfLanes - 32n + BigInt(at)}`);
+
+/** The rows that a raise writes in its second step, and never deletes. */
+export const fixedRows: readonly string[] = ["0", ...lanes, `${endOfLanes}`];
+
+/** The epoch in the row of a connection that has not registered. */
+const unregistered = -1;
+
+/** The time between two looks for a free lane. */
+const repeatMs = 20;
 
 /** An expression for the number of this node, from 1 to 2^30, in the high 32 bits. */
 export const nodeBits = "((crc32(concat(@@hostname, ':', @@port)) >> 2) + 1) << 32";
 
-/** Whether the server is a node of Galera or of Group Replication. One with a single primary can change that. */
+/** An expression for the `connection_id` of this connection's row. */
+const ownRow = `connection_id() + (${nodeBits})`;
+
+/**
+ * Whether the server is a node of Galera or of Group Replication. A group with a single primary counts too. It can
+ * change its mode while it runs, and a new primary may accept writes before it has applied those of the old one: see
+ * "Single-Primary Mode" and "Group Replication Limitations" in the manual of MySQL.
+ */
 export async function isInCluster(run: Run): Promise<boolean> {
   for (const condition of ["@@wsrep_on", "length(@@group_replication_group_name)"]) {
     try {
@@ -57,25 +89,76 @@ export function findLocalConnection(id: string, ownNode: string): bigint | null 
   return connection !== 0n && (node === 0n || node === BigInt(ownNode)) ? connection : null;
 }
 
-/** The lanes that transactions of this process have taken, each with the name of its fence. */
-const taken = new Set<string>();
+/** Whether a raise to this epoch has taken all three steps. @param rows - of one read, by their `connection_id` */
+export function isRaisedInCluster(rows: ReadonlyMap<string, { readonly epoch: number }>, epoch: number): boolean {
+  const hasLanes = fixedRows.every((id) => (rows.get(id)?.epoch ?? unregistered) >= epoch);
+  // Version 0.5.0 writes rows without the number of a node.
+  const registered = [...rows].filter(([id, row]) => BigInt(id) >> 32n !== 0n && row.epoch !== unregistered);
+  return hasLanes && registered.every(([, row]) => row.epoch >= epoch);
+}
 
-/** Gives out the lanes of one fence in turn, so that all nodes can apply a write to a lane before the next one. */
-export class LaneChooser {
-  readonly #fence: string;
-  #next = 0;
+/**
+ * Where this process begins its next look for a free lane. A node sees only its own locks, so registrations on
+ * different nodes should begin at different lanes. Safety does not depend on that.
+ */
+let nextLane = randomInt(lanes.length);
 
-  constructor(fence: string) {
-    this.#fence = fence;
+/**
+ * The statements of a transaction in a cluster. All its reads lock, since a plain read would fix the snapshot of the
+ * work earlier than a single server does.
+ */
+export class ClusterRows {
+  readonly #table: string;
+  /** The name of the fence as an expression. */
+  readonly #name: string;
+
+  constructor(table: string, name: string) {
+    this.#table = table;
+    this.#name = name;
   }
 
-  /** If all lanes are taken, two transactions share one, and the second waits for its lock. */
-  take(): { readonly lane: string; giveBack(): void } {
-    const inTurn = [...lanes.slice(this.#next), ...lanes.slice(0, this.#next)];
-    const keyOf = (lane: string): string => `${lane} ${this.#fence}`;
-    const lane = inTurn.find((each) => !taken.has(keyOf(each))) ?? inTurn[0]!;
-    this.#next = (lanes.indexOf(lane) + 1) % lanes.length;
-    taken.add(keyOf(lane));
-    return { lane, giveBack: () => void taken.delete(keyOf(lane)) };
+  /** Writes the row of this connection, without registering it. */
+  async countTransaction(run: Run): Promise<void> {
+    await run(this.#write([ownRow], unregistered));
+  }
+
+  async isRegistered(run: Run, epoch: number): Promise<boolean> {
+    const [stored] = await this.#lockFirst(run, "epoch", [ownRow], "lock in share mode");
+    return stored === `${epoch}`;
+  }
+
+  /** The transaction must have locked the fence's own row, and found this epoch there. */
+  async register(run: Run, epoch: number): Promise<void> {
+    const lane = await this.#takeLane(run);
+    await run(`${this.#write([ownRow, lane], epoch)}, epoch = ${epoch}`);
+  }
+
+  /** Waits for the first lane that becomes free on this node. The server frees it when the commit has ended. */
+  async #takeLane(run: Run): Promise<string> {
+    const preferred = lanes.slice(nextLane);
+    nextLane = (nextLane + 1) % lanes.length;
+    // Older servers ignore both comments, and wait for the preferred lane.
+    const skipping = "for update /*!80001 skip locked */ /*M!100600 skip locked */";
+    for (let candidates: readonly string[] = preferred; ; candidates = lanes) {
+      const [lane] = await this.#lockFirst(run, "connection_id", candidates, skipping);
+      if (lane !== undefined) return lane;
+      const [end] = await this.#lockFirst(run, "epoch", [`${endOfLanes}`], "lock in share mode");
+      // Somebody has deleted the lanes. The cluster certifies an insert just as well.
+      if (end === undefined) return preferred[0]!;
+      if (candidates === lanes) await pause(repeatMs);
+    }
+  }
+
+  /** Locks the first of these rows that exists, and returns a list with its value in the column. */
+  async #lockFirst(run: Run, column: string, ids: readonly string[], lock: string): Promise<readonly string[]> {
+    const where = `name = ${this.#name} and connection_id in (${ids.join(", ")})`;
+    const rows = `${this.#table} force index (primary) where ${where} order by connection_id limit 1`;
+    return findMarked(await run(`select concat('${mark}', ${column}) from ${rows} ${lock}`)).flat();
+  }
+
+  /** The statement changes each row, since the cluster would not certify a row that stays the same. */
+  #write(ids: readonly string[], epoch: number): string {
+    const rows = ids.map((id) => `(${this.#name}, ${id}, ${epoch}, 1)`).join(", ");
+    return `insert into ${this.#table} (name, connection_id, epoch, transactions) values ${rows} on duplicate key update transactions = transactions + 1`;
   }
 }

@@ -7,12 +7,19 @@
  *
  * A cluster does not share locks between its nodes. `mysql-cluster.ts` explains what is added there.
  */
-import { hostTime } from "../../portable/time.ts";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
-import { findLocalConnection, isInCluster, LaneChooser, lanes, nodeBits } from "./mysql-cluster.ts";
+import {
+  ClusterRows,
+  findLocalConnection,
+  fixedRows,
+  isInCluster,
+  isRaisedInCluster,
+  nodeBits,
+} from "./mysql-cluster.ts";
 import { checkPrimary, errors, isConflict, runUnless } from "./mysql-errors.ts";
 import {
+  type Begin,
   describeMissingTable,
   describeWritable,
   type FenceRow,
@@ -24,9 +31,16 @@ import {
   type Run,
   selectMarked,
 } from "./row.ts";
+import { pause } from "./time-limit.ts";
 
 /** The longest name in bytes. With the connection, it fits into the longest key that all row formats of InnoDB take. */
 export const mostNameBytes = 750;
+
+/** How often a transaction in a cluster begins again after a conflict before its work, with `patienceMs` in between. */
+const mostConflicts = 50;
+
+/** The last words override the server's `completion_type`. */
+export const rollback = "rollback and no chain no release";
 
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
 export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
@@ -109,14 +123,14 @@ class MysqlRow implements FenceRow {
   /** The name as an expression. */
   readonly #name: string;
   /** `null` on a single server. */
-  readonly #lanes: LaneChooser | null;
+  readonly #cluster: ClusterRows | null;
 
   constructor(lend: Lend, table: string, place: RowPlace, isCluster: boolean) {
     this.#place = place;
     this.#lend = lend;
     this.#table = table;
     this.#name = bytes(place.name);
-    this.#lanes = isCluster ? new LaneChooser(`${table} ${this.#name}`) : null;
+    this.#cluster = isCluster ? new ClusterRows(table, this.#name) : null;
   }
 
   async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
@@ -139,38 +153,38 @@ class MysqlRow implements FenceRow {
       const committed = await this.#readEntries(run, "set transaction isolation level read committed");
       const stored = committed.get("0")?.epoch;
       if (stored !== undefined && stored > epoch) return stored;
-      if (stored === epoch && this.#hasRaisedLanes(committed, epoch)) return stored;
+      if (stored === epoch && (this.#cluster === null || isRaisedInCluster(committed, epoch))) return stored;
+      // A node that lags can show half of a raise, and transactions of its epoch.
       const open = [...uncommitted.keys()]
+        .filter((id) => stored !== epoch || uncommitted.get(id)!.epoch !== epoch)
         .filter((id) => uncommitted.get(id)!.transactions !== committed.get(id)?.transactions)
         .flatMap((id) => findLocalConnection(id, node!) ?? []);
       // The server cannot wait for a lock for less than a second.
-      if (open.length > 0 && !endsTransactions) return pause("blocked");
+      if (open.length > 0 && !endsTransactions) return pause(patienceMs).then(() => "blocked");
       if (!(await endConnections(run, open))) return "forbidden";
       const write = forWriting(run, this.#place);
       for (const statement of this.#listRaises(epoch)) {
         if (!(await runUnlessLocked(write, statement))) return "blocked";
       }
-      await this.#forgetConnections(write, [...committed.keys()], epoch);
+      // In a cluster, this is the third step of the raise. A single server can leave the rows to the next leader.
+      const rows = this.#cluster === null ? committed : await this.#readEntries(run);
+      const isForgotten = await this.#forgetConnections(write, [...rows.keys()], epoch);
+      if (this.#cluster !== null && !isForgotten) return "blocked";
       return (await this.#readEntries(run)).get("0")?.epoch ?? "blocked";
     });
   }
 
   /**
-   * The statements that raise the fence. In a cluster, the first one keeps a busy old leader from beginning further
-   * transactions, each of which could make the second one fail. That one changes every row: the cluster would not
-   * certify a row that stays the same.
+   * The statement that raises the fence; in a cluster, those of the first two steps. The second one changes every row:
+   * the cluster would not certify a row that stays the same.
    */
   #listRaises(epoch: number): readonly string[] {
     const raise = (ids: readonly string[]): string => {
       const rows = ids.map((id) => `(${this.#name}, ${id}, ${epoch})`).join(", ");
       return `insert into ${this.#table} (name, connection_id, epoch) values ${rows} on duplicate key update epoch = greatest(epoch, ${epoch})`;
     };
-    if (this.#lanes === null) return [raise(["0"])];
-    return [raise(["0"]), `${raise(["0", ...lanes])}, transactions = transactions + 1`];
-  }
-
-  #hasRaisedLanes(entries: ReadonlyMap<string, Entry>, epoch: number): boolean {
-    return this.#lanes === null || lanes.every((lane) => (entries.get(lane)?.epoch ?? -1) >= epoch);
+    if (this.#cluster === null) return [raise(["0"])];
+    return [raise(["0"]), `${raise(fixedRows)}, transactions = transactions + 1`];
   }
 
   /** A transaction cannot change its mode, so a writable one takes its place. */
@@ -184,19 +198,14 @@ class MysqlRow implements FenceRow {
     return true;
   }
 
-  async lock(run: Run, epoch: number): Promise<RowLock> {
+  async lock(run: Run, epoch: number, begin?: Begin): Promise<RowLock> {
     let number = 1;
     while (savepoints.has(number)) number += 1;
     savepoints.add(number);
-    const taken = this.#lanes?.take();
-    function forget(): void {
-      savepoints.delete(number);
-      taken?.giveBack();
-    }
+    const forget = (): void => void savepoints.delete(number);
+    const lock = (): Promise<RowLock> => this.#lock(run, epoch, `savepoint interregnum_fence_${number}`);
     try {
-      const held = await this.#lock(run, epoch, `savepoint interregnum_fence_${number}`);
-      // An old leader that knows of the later epoch must not disturb the lanes of its successor.
-      if (taken !== undefined && held.epoch === epoch) await this.#countTransaction(run, taken.lane, epoch);
+      const held = await (this.#cluster === null ? lock() : lockRegistered(this.#cluster, lock, run, epoch, begin));
       return { ...held, forget };
     } catch (error) {
       forget();
@@ -207,8 +216,7 @@ class MysqlRow implements FenceRow {
   /** A savepoint ends with its transaction, also after a deadlock or an implicit commit. */
   async #lock(run: Run, epoch: number, savepoint: string): Promise<RowLock> {
     await run(savepoint);
-    const connection = this.#lanes === null ? "connection_id()" : `connection_id() + (${nodeBits})`;
-    await this.#countTransaction(run, connection, epoch);
+    await (this.#cluster === null ? this.#countTransaction(run, epoch) : this.#cluster.countTransaction(run));
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
     checkPrimary(readOnly!);
@@ -223,10 +231,9 @@ class MysqlRow implements FenceRow {
     };
   }
 
-  /** @param id - an expression for the `connection_id` of the row */
-  async #countTransaction(run: Run, id: string, epoch: number): Promise<void> {
+  async #countTransaction(run: Run, epoch: number): Promise<void> {
     await run(
-      `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, ${id}, ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
+      `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
     );
   }
 
@@ -244,13 +251,44 @@ class MysqlRow implements FenceRow {
     );
   }
 
-  /** Deletes the rows of earlier leaders' connections. If one is locked, the next leader tries again. */
-  async #forgetConnections(run: Run, connections: readonly string[], epoch: number): Promise<void> {
-    const listed = connections.filter((id) => id !== "0" && !lanes.includes(id)).join(", ");
-    if (listed === "") return;
+  /** Deletes the rows of earlier leaders' connections. Returns `false` if one is locked, or in a conflict. */
+  async #forgetConnections(run: Run, connections: readonly string[], epoch: number): Promise<boolean> {
+    const listed = connections.filter((id) => !fixedRows.includes(id)).join(", ");
+    if (listed === "") return true;
     const where = `name = ${this.#name} and connection_id in (${listed}) and epoch < ${epoch}`;
     // The server would scan a small table, and so lock the rows of other fences. Only this form of `delete` takes a hint.
-    await runUnlessLocked(run, `delete ${this.#table} from ${this.#table} force index (primary) where ${where}`);
+    return runUnlessLocked(run, `delete ${this.#table} from ${this.#table} force index (primary) where ${where}`);
+  }
+}
+
+/**
+ * Takes the lock in a cluster, and registers the connection if it must. With `begin`, the registration is committed by
+ * itself, so that the work holds no lane and cannot lose a conflict over one.
+ */
+async function lockRegistered(
+  cluster: ClusterRows,
+  lock: () => Promise<RowLock>,
+  run: Run,
+  epoch: number,
+  begin?: Begin,
+): Promise<RowLock> {
+  for (let conflicts = 0; ; conflicts++) {
+    try {
+      const held = await lock();
+      // An old leader that knows of the later epoch must not disturb the lanes of its successor.
+      if (held.epoch !== epoch || (await cluster.isRegistered(run, epoch))) return held;
+      await cluster.register(run, epoch);
+      if (begin === undefined) return held;
+      await run("commit and no chain no release");
+      await begin();
+      // A proxy may have chosen another connection. That one then keeps its lane.
+      return await lockRegistered(cluster, lock, run, epoch);
+    } catch (error) {
+      if (begin === undefined || !isConflict(error) || conflicts === mostConflicts) throw error;
+      await run(rollback);
+      await pause(patienceMs);
+      await begin();
+    }
   }
 }
 
@@ -281,8 +319,4 @@ async function runUnlessLocked(run: Run, statement: string): Promise<boolean> {
     if (numberOfError(error) === errors.lockWait || isConflict(error)) return false;
     throw error;
   }
-}
-
-function pause<Value>(value: Value): Promise<Value> {
-  return new Promise((resolve) => hostTime.wait(patienceMs, () => resolve(value)));
 }

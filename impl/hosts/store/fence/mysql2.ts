@@ -6,7 +6,7 @@ import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-co
 import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { isOfOldPrimary } from "./mysql-errors.ts";
-import { type Lend, openMysqlRow } from "./mysql-row.ts";
+import { type Lend, openMysqlRow, rollback } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { beginning, committing } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
@@ -68,9 +68,6 @@ function isFull(pool: object): boolean {
   // The limit 0 means that there is none.
   return config.connectionLimit > 0 && all?.length >= config.connectionLimit && idle?.length === 0;
 }
-
-/** The last words override the server's `completion_type`. */
-const rollback = "rollback and no chain no release";
 
 /** Reads the flag `SERVER_STATUS_IN_TRANS` in the answer to a statement without rows. */
 function isInTransaction(answer: unknown): boolean {

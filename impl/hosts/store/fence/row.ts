@@ -4,6 +4,9 @@ import { HostError } from "../../portable/error.ts";
 /** Sends a statement without parameters, and returns the client's answer as it is. */
 export type Run = (statement: string) => PromiseLike<unknown>;
 
+/** Begins a further transaction on the same connection, with the same modes. */
+export type Begin = () => Promise<void>;
+
 /** The row that holds the highest epoch of one fence. */
 export interface FenceRow {
   /**
@@ -15,8 +18,12 @@ export interface FenceRow {
    * the connections
    */
   tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden">;
-  /** Reads the row in a transaction, and keeps it from changing until that ends. Such locks are shared. */
-  lock(run: Run, epoch: number): Promise<RowLock>;
+  /**
+   * Reads the row in a transaction, and keeps it from changing until that ends. Such locks are shared.
+   *
+   * @param begin - is given if the transaction is the fence's own and still empty, so that it may be ended
+   */
+  lock(run: Run, epoch: number, begin?: Begin): Promise<RowLock>;
   /**
    * Makes a transaction of a read-only pool writable, unless it is so already.
    *

@@ -74,3 +74,7 @@ export function isFulfilledWithin(request: Promise<unknown>, ms: number): Promis
     request.finally(cancel).then(() => resolve(true), reject);
   });
 }
+
+export function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => void hostTime.wait(ms, resolve));
+}

@@ -1,11 +1,13 @@
 // @module-tag long
 /** The old leader and the new one use different nodes of a cluster, as they can behind a load balancer. */
+import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type Fence, type Isolation, raiseFence } from "../../../store/index.ts";
+import { askMysql } from "../servers/kinds/mysql.ts";
 import { hasGalera, startGalera, startGroup } from "../servers/mysql-clusters.ts";
 import type { Server } from "../servers/servers.ts";
 import { eventually } from "../servers/tools.ts";
-import { type Client, mysql2 } from "./pools.ts";
+import { type Client, mysql2, type Settings } from "./pools.ts";
 import { createLatch, findCode, isPassedOver, servers, setUp } from "./set-up.ts";
 
 const driver = mysql2("mysql2/promise");
@@ -56,12 +58,131 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     return rows[0]?.["epoch"];
   }
 
-  test("an old leader commits nothing on a node that has not applied the later epoch yet", async () => {
-    const { far, name, old, write, causeLag, readTotals } = await lead();
-    await causeLag();
-    await raiseFence(far, name, { epoch: 2 });
-    expect(refusals).toContain(await findCode(old.transaction((client) => write(client, 100))));
-    expect(await readTotals()).toEqual([0, 0]);
+  /** Runs the work under `protect`, in a transaction of its own. */
+  async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
+    const client = await Object(pool).getConnection();
+    const run = (statement: string) => ask(client, statement);
+    try {
+      await run("begin");
+      await fence.protect(run, () => work(client));
+      await run("commit");
+    } finally {
+      client.release();
+    }
+  }
+
+  /** The two ways to run a fenced transaction. */
+  const ways = {
+    transaction: (_pool: Client, fence: Fence<Client>, work: (client: Client) => unknown) => fence.transaction(work),
+    protect,
+  };
+
+  /** A pool whose connections lead to the nodes in turn. */
+  function spreadOverNodes(size: number): Settings {
+    let opened = 0;
+    return { size, more: { stream: () => connect(nodes[opened++ % nodes.length]!.port, "127.0.0.1") } };
+  }
+
+  describe.each(Object.entries(ways))("through %s,", (_way, transact) => {
+    test.each([false, true])(
+      "an old leader commits nothing on a node that has not applied the later epoch yet (it has worked: %s)",
+      async (hasWorked) => {
+        const { pool, far, name, old, write, causeLag, readTotals } = await lead();
+        if (hasWorked) await transact(pool, old, () => {});
+        await causeLag();
+        await raiseFence(far, name, { epoch: 2 });
+        expect(refusals).toContain(await findCode(transact(pool, old, (client) => write(client, 100))));
+        expect(await readTotals()).toEqual([0, 0]);
+      },
+    );
+
+    test.each([false, true])(
+      "a new leader on a node that lags reads all that the old leader has committed (it has worked: %s)",
+      async (hasWorked) => {
+        const { pool, far, name, read, add, causeLag } = await lead();
+        const old = await raiseFence(far, name, { epoch: 2 });
+        if (hasWorked) await transact(far, old, () => {});
+        await causeLag();
+        await transact(far, old, add);
+        await raiseFence(pool, name, { epoch: 3 });
+        expect(await read(pool)).toBe(1);
+      },
+    );
+
+    test("no transaction waits for a long one of the same leader", async () => {
+      const { open, name } = await lead();
+      const pool = await open({ size: 70 });
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const [begun, done] = [createLatch(), createLatch()];
+      const long = transact(pool, fence, () => {
+        begun.open();
+        return done.opened;
+      });
+      await begun.opened;
+      await Promise.all(Array.from({ length: 69 }, () => transact(pool, fence, () => {})));
+      done.open();
+      await long;
+    });
+
+    test("the transactions of one leader on both nodes do not abort each other", async () => {
+      const { open, name } = await lead();
+      // Only 32 connections can have their first transaction of `protect` at once.
+      const size = transact === protect ? 16 : 48;
+      const both = await open(spreadOverNodes(size));
+      // A node that has not applied the whole raise yet would repeat it.
+      for (const { port } of nodes) {
+        const rows = () => askMysql(port, "select 1 from interregnum_fences where name = ?", name);
+        await eventually(async () => expect(await rows()).toHaveLength(34));
+      }
+      async function work(): Promise<void> {
+        for (let round = 0; round < 5; round++)
+          await transact(both, await raiseFence(both, name, { epoch: 1 }), () => {});
+      }
+      await Promise.all(Array.from({ length: size }, work));
+    });
+
+    test("a leader works on after somebody has deleted all rows but the fence's own", async () => {
+      const { pool, name, old, read, add } = await lead();
+      await ask(pool, `delete from interregnum_fences where name = '${name}' and connection_id > 0`);
+      await transact(pool, old, add);
+      expect(await read()).toBe(1);
+    });
+  });
+
+  test("a leader can have more transactions open than there are lanes", async () => {
+    const { open, name } = await lead();
+    const fence = await raiseFence(await open({ size: 40 }), name, { epoch: 1 });
+    const latches = Array.from({ length: 40 }, createLatch);
+    const allOpen = Promise.all(latches.map(({ opened }) => opened));
+    const outcomes = latches.map((latch) => findCode(fence.transaction(() => Promise.all([latch.open(), allOpen]))));
+    expect(new Set(await Promise.all(outcomes))).toEqual(new Set(["done"]));
+  });
+
+  test("protect finds the one lane that other processes have left free, and holds up no new fence", async () => {
+    const { pool, name, old, read, add } = await lead();
+    const rows = await ask(
+      pool,
+      `select concat(connection_id) as id from interregnum_fences where name = '${name}' order by connection_id`,
+    );
+    const others = await Object(pool).getConnection();
+    onTestFinished(() => others.destroy());
+    await ask(others, "begin");
+    for (const { id } of rows.slice(2, -1)) {
+      await ask(others, `select 1 from interregnum_fences where name = '${name}' and connection_id = ${id} for update`);
+    }
+    await protect(pool, old, (client) => raiseFence(pool, `${name}!`, { epoch: 1 }).then(() => add(client)));
+    expect(await read()).toBe(1);
+  });
+
+  test("raiseFence completes a raise that has not deleted the rows of the old leader", async () => {
+    const { pool, name, old } = await lead();
+    await old.transaction(() => {});
+    const fixed = "(connection_id = 0 or connection_id > 9e18)";
+    await ask(pool, `update interregnum_fences set epoch = 2 where name = '${name}' and ${fixed}`);
+    await raiseFence(pool, name, { epoch: 2 });
+    expect(await ask(pool, `select distinct epoch from interregnum_fences where name = '${name}'`)).toEqual([
+      { epoch: 2 },
+    ]);
   });
 
   test.each([false, true])("its open transaction is rolled back (the node lags: %s)", async (lags) => {
@@ -85,15 +206,6 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     await raiseFence(far, name, { epoch: 2 });
     await expect(run("commit")).rejects.toThrow();
     expect(await readTotals()).toEqual([0, 0]);
-  });
-
-  test("a new leader on a node that lags reads all that the old leader has committed", async () => {
-    const { pool, far, name, read, add, causeLag } = await lead();
-    const old = await raiseFence(far, name, { epoch: 2 });
-    await causeLag();
-    await old.transaction(add);
-    await raiseFence(pool, name, { epoch: 3 });
-    expect(await read(pool)).toBe(1);
   });
 
   test("a new leader gets past a paused leader on its own node", async () => {
@@ -148,7 +260,7 @@ describe.skipIf(isPassedOver || lacksGalera).each([
       far,
       `select epoch, count(*) as n from interregnum_fences where name = '${name}' group by 1`,
     );
-    expect(epochs).toEqual([{ epoch: 2, n: 33 }]);
+    expect(epochs).toEqual([{ epoch: 2, n: 34 }]);
   });
 
   const levels: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
