@@ -17,6 +17,8 @@ interface Borders {
   readonly commits: readonly RegExp[];
   /** Keeps a slow commit from reaching the time limit. */
   readonly probe?: Probe | undefined;
+  /** Takes the place of the client's method of this name. */
+  readonly destroy?: () => void;
 }
 
 /** The methods that send a statement, and how to read its text from their first argument. */
@@ -42,15 +44,16 @@ type Judge = (text: string) => HostError | undefined;
  * Its other methods get the proxy as `this`, so that their own calls of `query` and `release` come here too. That is
  * wrong for a method that gives `this` to the pool, which knows only the client itself.
  */
-function guard<Client extends object>(client: Client, judge: Judge): Client {
+function guard<Client extends object>(client: Client, judge: Judge, destroy?: () => void): Client {
   return new Proxy(client, {
     get(_client, name) {
       // The pool would lend the open transaction to other code. The fence releases the connection itself.
       if (name === "release") return () => {};
+      if (name === "destroy" && destroy !== undefined) return destroy;
       const member: unknown = Reflect.get(client, name);
       // `mysql2` has the same connection with callbacks here.
-      if (name === "connection" && "release" in Object(member)) return guard(member as object, judge);
-      // In `mysql2`, `destroy` and `end` leave the pool through this method.
+      if (name === "connection" && "release" in Object(member)) return guard(member as object, judge, destroy);
+      // In `mysql2`, `end` leaves the pool through this method.
       if (name === "_removeFromPool" && typeof member === "function") return member.bind(client);
       const read = senders.get(name);
       if (typeof member !== "function" || read === undefined) return member;
@@ -94,7 +97,7 @@ function refuse(error: HostError, callback: unknown): void {
 export async function transactOn<Value>(
   connection: Connection,
   run: LimitedRun,
-  { begin, commits, probe }: Borders,
+  { begin, commits, probe, destroy }: Borders,
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
@@ -103,7 +106,7 @@ export async function transactOn<Value>(
   const judge: Judge = (text) => (isOver ? describeLateStatement() : workGuard.judge(text));
   try {
     await begin();
-    const value = await workGuard.watch(body(guard(connection, judge), run, begin));
+    const value = await workGuard.watch(body(guard(connection, judge, destroy), run, begin));
     isOver = true;
     await run("commit", probe);
     return value;

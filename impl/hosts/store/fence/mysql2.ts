@@ -15,8 +15,11 @@ import { adoptWatched, type Driver } from "./watched-pool.ts";
 export interface Mysql2Pool {
   /** The pool with callbacks behind this one. */
   readonly pool: EventEmitter;
-  getConnection(): Promise<Connection & { release(): void; readonly connection: CoreConnection }>;
+  getConnection(): Promise<Lent>;
 }
+
+/** A connection with promises that a pool has lent. */
+type Lent = Connection & { release(): void; readonly connection: CoreConnection };
 
 /** The connection with callbacks behind one with promises. */
 interface CoreConnection {
@@ -25,12 +28,15 @@ interface CoreConnection {
   destroy(): void;
 }
 
+const afterFailure =
+  "the fence has closed this connection after a failed transaction\nSee the error of that transaction.";
+const byWork = "the work has closed this connection with destroy()\nIts transaction is rolled back.";
+
 /** `destroy` alone waits for the server, and never settles a statement that gets no answer. An error of the socket does. */
-function close(connection: CoreConnection): void {
+function close(connection: CoreConnection, message = afterFailure): void {
   connection.on("error", () => {});
   connection.destroy();
-  const cause = "the fence has closed this connection after a failed transaction";
-  connection.stream.destroy(new HostError("transaction", `${cause}\nSee the error of that transaction.`));
+  connection.stream.destroy(new HostError("transaction", message));
 }
 
 const driver: Driver = {
@@ -82,7 +88,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
    */
   async function lend<Value>(
     variables: Readonly<Record<string, number>>,
-    use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Connection) => Promise<Value>,
+    use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Lent) => Promise<Value>,
   ): Promise<Value> {
     const names = Object.keys(variables);
     const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
@@ -156,8 +162,9 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
           if (isolation !== undefined) await run(`set transaction isolation level ${isolation}`);
           await run(start);
         }
+        const destroy = (): void => close(connection.connection, byWork);
         // The beginning of a transaction commits the one before.
-        return transactOn(connection, run, { begin, commits: [committing, beginning] }, body, discard);
+        return transactOn(connection, run, { begin, commits: [committing, beginning], destroy }, body, discard);
       });
     },
   };

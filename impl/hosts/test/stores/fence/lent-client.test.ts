@@ -1,9 +1,10 @@
 // @module-tag long
 /** The work of a fence calls the methods of its client that send no statement. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { raiseFence } from "../../../store/index.ts";
+import { startProxy } from "../servers/proxy.ts";
 import { type Client, mysql2, pg } from "./pools.ts";
-import { findCode, isPassedOver, setUp, useServers } from "./set-up.ts";
+import { findCode, isPassedOver, servers, setUp, useServers } from "./set-up.ts";
 
 const driver = mysql2("mysql2/promise");
 
@@ -35,6 +36,21 @@ describe.skipIf(isPassedOver)("The client of a fenced transaction", () => {
       await expect(closing).rejects.toThrow("closed");
       await fence.transaction(add);
       expect(await read(pool)).toBe(1);
+    });
+
+    test("ends a statement that gets no answer at destroy", async () => {
+      const { open, name, read, add } = await setUp("MariaDB", driver);
+      const proxy = await startProxy(servers.get("MariaDB")!.port);
+      onTestFinished(proxy.close);
+      const fence = await raiseFence(await open({ size: 1 }, proxy.port), name, { epoch: 1 });
+      const outcome = fence.transaction((client) => {
+        proxy.silence();
+        setImmediate(() => call(reach(client), "destroy"));
+        return add(client);
+      });
+      await expect(outcome).rejects.toThrow("destroy()");
+      await fence.transaction(add);
+      expect(await read()).toBe(1);
     });
 
     test.each(["release", "end", Symbol.dispose, Symbol.asyncDispose])("stays lent at %s", async (method) => {
