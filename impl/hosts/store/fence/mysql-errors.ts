@@ -1,6 +1,6 @@
 /** What the errors of MySQL and MariaDB mean for a fence. */
 import { HostError } from "../../portable/error.ts";
-import { isWritable, numberOfError, oldPrimaryErrors } from "../adapters/mysql/mysql-connection.ts";
+import { isWritable, numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
 import type { Run } from "./row.ts";
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
@@ -42,6 +42,11 @@ export function isConflict(error: unknown): boolean {
   const number = numberOfError(error);
   if (number === errors.duringCommit) return /\b149\b/.test(Object(error).message);
   return number === errors.deadlock || number === errors.notCertified;
+}
+
+/** Whether the server has answered a commit by rolling the transaction back. Other errors leave the outcome open. */
+export function isRefusedCommit(error: unknown): boolean {
+  return isConflict(error) || readOnlyErrors.includes(numberOfError(error));
 }
 
 class ReadOnlyServer extends HostError {

@@ -17,7 +17,7 @@ import {
   isRaisedInCluster,
   nodeBits,
 } from "./mysql-cluster.ts";
-import { checkPrimary, errors, isConflict, runUnless } from "./mysql-errors.ts";
+import { checkPrimary, errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
 import {
   type Begin,
   describeMissingTable,
@@ -227,7 +227,7 @@ class MysqlRow implements FenceRow {
         if (isHeld && when === "first") await run(savepoint);
         return isHeld;
       },
-      wasRolledBack: async (error) => isConflict(error),
+      wasRolledBack: async (error) => isRefusedCommit(error),
     };
   }
 

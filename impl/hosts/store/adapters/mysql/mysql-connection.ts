@@ -45,8 +45,11 @@ export function numberOfError(error: unknown): number {
   return typeof errno === "number" && sqlState !== undefined ? errno : 0;
 }
 
+/** The errors with which a read-only server or transaction refuses a write. A commit that gets one is rolled back. */
+export const readOnlyErrors: readonly number[] = [1290, 1792, 1836];
+
 /** The errors of a server that is no longer the primary: it is read-only, shuts down, or has lost its Galera cluster. */
-export const oldPrimaryErrors: readonly number[] = [1047, 1053, 1290, 1792, 1836];
+export const oldPrimaryErrors: readonly number[] = [...readOnlyErrors, 1047, 1053];
 
 /** Errors after which another connection may do better: also if this one has broken, or the server has killed it. */
 const lostErrors = [...oldPrimaryErrors, 0, 1317, 1927, 4031];

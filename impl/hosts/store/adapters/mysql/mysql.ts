@@ -15,6 +15,7 @@ import {
   numberOfError,
   query,
   type Row,
+  readOnlyErrors,
 } from "./mysql-connection.ts";
 import { mostNameBytes, mysqlTable, parseRows, planWrites, selectRecords, selectSettings } from "./mysql-sql.ts";
 
@@ -97,7 +98,7 @@ const remedies: readonly (readonly [readonly number[], string])[] = [
     [1054, 1176, 1364],
     "Another table has this name. Give the option table, or make its columns those of mysqlTable().",
   ],
-  [[1290, 1792, 1836], "Connect to the primary, with a user whose transactions are not read-only."],
+  [readOnlyErrors, "Connect to the primary, with a user whose transactions are not read-only."],
   [[1040, 1203, 1226], "Close other connections, or raise the limit."],
   [[1129], "Empty the host cache of the server, and raise max_connect_errors."],
   [[1205], "Find the transaction that holds a lock on the table, in information_schema.innodb_trx."],

@@ -93,6 +93,19 @@ describe.skipIf(isPassedOver).each([
     });
   });
 
+  test("a commit that read_only refuses gives the error of the server", async () => {
+    const { name, charge, countCharges } = await switchOver("app", false);
+    await askMysql(old.port, "set global read_only = 0");
+    const pool = await open(old.port, { user: "app" });
+    onTestFinished(() => void pool.end());
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const outcome = fence.transaction(async (client) => {
+      await charge(client);
+      await askMysql(old.port, "set global read_only = 1");
+    });
+    expect([await findCode(outcome), await countCharges()]).toEqual(["ER_OPTION_PREVENTS_STATEMENT", [0, 0]]);
+  });
+
   test("raiseFence throws if the address still leads to the old primary", async () => {
     const { name } = await switchOver("root", false);
     const pool = await open(old.port);
