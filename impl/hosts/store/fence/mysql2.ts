@@ -39,10 +39,14 @@ function close(connection: CoreConnection, message = afterFailure): void {
   connection.stream.destroy(new HostError("transaction", message));
 }
 
+/** The connections that must not stay in their pool. */
+const retired = new WeakSet<object>();
+
 const driver: Driver = {
   senders: ["query", "execute"],
   listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
   releaser: "releaseConnection",
+  isRetired: (connection) => retired.has(connection),
   // A connection that has ended comes here too, without its pool.
   discard: (release, [connection]) =>
     Object(connection)._pool ? close(connection as CoreConnection) : release(connection),
@@ -51,9 +55,6 @@ const driver: Driver = {
     restore: "set local autocommit = @interregnum_protect",
   },
 };
-
-/** The connections that must not stay in their pool. */
-const retired = new WeakSet<object>();
 
 function closeIfRetired(connection: CoreConnection): void {
   if (retired.has(connection)) close(connection);
@@ -67,6 +68,15 @@ function retireConnections(pool: EventEmitter): void {
   for (const connection of driver.listConnections(pool) ?? []) retired.add(connection);
   for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) close(connection);
   if (!pool.listeners("release").includes(closeIfRetired)) pool.on("release", closeIfRetired);
+}
+
+/** A busy pool passes a connection straight to the next in its queue, without the event `release`. */
+async function takeConnection(pool: Mysql2Pool): Promise<Lent> {
+  for (;;) {
+    const lent = await pool.getConnection();
+    if (!retired.has(lent.connection)) return lent;
+    close(lent.connection);
+  }
 }
 
 function isFull(pool: object): boolean {
@@ -93,7 +103,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     const names = Object.keys(variables);
     const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
     const restore = names.map((name) => `local ${name} = @interregnum_${name}`);
-    const connection = await pool.getConnection();
+    const connection = await takeConnection(pool);
     const run = limitStatements(
       (statement) => connection.query(statement),
       () => retireConnections(pool.pool),

@@ -26,6 +26,8 @@ export interface Driver {
   listConnections(pool: object): readonly object[] | undefined;
   /** The method of the pool in which all ways to give a connection back end. That is its first argument. */
   readonly releaser: string;
+  /** Whether the connection must not be lent again, although its transactions have ended well. */
+  isRetired?(connection: object): boolean;
   /** Closes the connection in the place of such a call. */
   discard(release: Method, values: readonly unknown[]): void;
   /** For a server that ends transactions itself: the statements that turn autocommit off, and restore it. */
@@ -49,7 +51,8 @@ function watchPool(pool: object, driver: Driver): void {
   if (watchedPools.has(pool)) return;
   watchedPools.add(pool);
   Reflect.set(pool, driver.releaser, (...values: unknown[]) => {
-    const mustClose = watchedConnections.get(values[0] as object)?.noteRelease();
+    const connection = values[0] as object;
+    const mustClose = watchedConnections.get(connection)?.noteRelease() || driver.isRetired?.(connection);
     return mustClose ? driver.discard(release, values) : release(...values);
   });
 }

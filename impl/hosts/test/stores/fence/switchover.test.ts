@@ -93,6 +93,38 @@ describe.skipIf(isPassedOver).each([
     });
   });
 
+  describe("behind a queue at the pool,", () => {
+    /** Reads without a break, on more connections than the pool has. The old primary still answers. */
+    function keepBusy(pool: Client): () => Promise<unknown> {
+      let isOver = false;
+      const readers = Array.from({ length: 15 }, async () => {
+        while (!isOver) await ask(pool, "do sleep(0.01)");
+      });
+      return () => {
+        isOver = true;
+        return Promise.all(readers);
+      };
+    }
+
+    test("raiseFence reaches the new primary in one call", async () => {
+      const { pool, name, charge, countCharges } = await switchOver("app", false);
+      const stop = keepBusy(pool);
+      const fence = await raiseFence(pool, name, { epoch: 2 });
+      for (let round = 0; round < 10; round++) await fence.transaction(charge);
+      await stop();
+      expect(await countCharges()).toEqual([0, 10]);
+    });
+
+    test("only one call of fence.protect fails", async () => {
+      const { pool, fence, charge, countCharges } = await switchOver("app", false);
+      const stop = keepBusy(pool);
+      await expect(protect(pool, fence, charge)).rejects.toThrow("read-only");
+      for (let round = 0; round < 10; round++) await protect(pool, fence, charge);
+      await stop();
+      expect(await countCharges()).toEqual([0, 10]);
+    });
+  });
+
   test("a commit that read_only refuses gives the error of the server", async () => {
     const { name, charge, countCharges } = await switchOver("app", false);
     await askMysql(old.port, "set global read_only = 0");
