@@ -1,6 +1,6 @@
 /** What the errors of MySQL and MariaDB mean for a fence. */
 import { HostError } from "../../portable/error.ts";
-import { isWritable, numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
+import { numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
 import type { Run } from "./row.ts";
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
@@ -49,18 +49,15 @@ export function isRefusedCommit(error: unknown): boolean {
   return isConflict(error) || readOnlyErrors.includes(numberOfError(error));
 }
 
-class ReadOnlyServer extends HostError {
+/** The error for a connection to a read-only server, whose address has moved on to a writable one. */
+export class OldPrimary extends HostError {
   constructor() {
-    super("transaction", "the fence has found a read-only MySQL server, such as a replica\nConnect to the primary.");
+    const cause = "this connection leads to a read-only MySQL server, and new connections lead to a writable one";
+    super("transaction", `${cause}\nThat is normal after a switchover. Try again: the fence replaces the connections.`);
   }
-}
-
-/** Throws if the server has `read_only`. A fence on the old primary would not see the epoch of a later leader. */
-export function checkPrimary(readOnly: string): void {
-  if (!isWritable(readOnly)) throw new ReadOnlyServer();
 }
 
 /** Whether the error says that the connection may still lead to the old primary, after a switchover. */
 export function isOfOldPrimary(error: unknown): boolean {
-  return error instanceof ReadOnlyServer || hasNumber(error, oldPrimaryErrors);
+  return error instanceof OldPrimary || hasNumber(error, oldPrimaryErrors);
 }

@@ -17,7 +17,7 @@ import {
   isRaisedInCluster,
   nodeBits,
 } from "./mysql-cluster.ts";
-import { checkPrimary, errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
+import { errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
 import {
   type Begin,
   describeMissingTable,
@@ -45,6 +45,13 @@ export const rollback = "rollback and no chain no release";
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
 export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
 
+/** How a row reaches its server. */
+export interface Access {
+  readonly lend: Lend;
+  /** Gets the value of `read_only` on a connection, and throws if that leads to the old primary. */
+  checkPrimary(readOnly: string): Promise<void>;
+}
+
 /** What the table has for one connection. */
 interface Entry {
   readonly epoch: number;
@@ -67,10 +74,10 @@ const restart: readonly string[] = [
   "start transaction read write",
 ];
 
-export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
-  return lend(async (run) => {
+export function openMysqlRow(access: Access, place: RowPlace): Promise<FenceRow> {
+  return access.lend(async (run) => {
     if (place.isReadOnly) await checkReadOnly(run);
-    return new MysqlRow(lend, await findOrCreateTable(run, place), place, await isInCluster(run));
+    return new MysqlRow(access, await findOrCreateTable(run, place), place, await isInCluster(run));
   });
 }
 
@@ -118,16 +125,16 @@ class MysqlRow implements FenceRow {
   readonly privilege = "the privilege CONNECTION_ADMIN";
   readonly forbidWrites = "rollback";
   readonly #place: RowPlace;
-  readonly #lend: Lend;
+  readonly #access: Access;
   readonly #table: string;
   /** The name as an expression. */
   readonly #name: string;
   /** `null` on a single server. */
   readonly #cluster: ClusterRows | null;
 
-  constructor(lend: Lend, table: string, place: RowPlace, isCluster: boolean) {
+  constructor(access: Access, table: string, place: RowPlace, isCluster: boolean) {
     this.#place = place;
-    this.#lend = lend;
+    this.#access = access;
     this.#table = table;
     this.#name = bytes(place.name);
     this.#cluster = isCluster ? new ClusterRows(table, this.#name) : null;
@@ -144,9 +151,9 @@ class MysqlRow implements FenceRow {
   }
 
   #raise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
-    return this.#lend(async (run) => {
+    return this.#access.lend(async (run) => {
       const [readOnly, node] = await selectMarked(run, select(`@@read_only, ${nodeBits}`));
-      checkPrimary(readOnly!);
+      await this.#access.checkPrimary(readOnly!);
       await run("set transaction isolation level read uncommitted");
       const uncommitted = await this.#readEntries(run);
       // This read comes second. So if the fence is still lower, no transaction of the first read has a later epoch.
@@ -219,7 +226,7 @@ class MysqlRow implements FenceRow {
     await (this.#cluster === null ? this.#countTransaction(run, epoch) : this.#cluster.countTransaction(run));
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
-    checkPrimary(readOnly!);
+    await this.#access.checkPrimary(readOnly!);
     return {
       epoch: stored ? Number(stored) : null,
       async isHeld(when) {

@@ -7,6 +7,7 @@ import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { isOfOldPrimary } from "./mysql-errors.ts";
 import { type Lend, openMysqlRow, rollback } from "./mysql-row.ts";
+import { checkPrimary } from "./mysql-switchover.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { beginning, committing } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
@@ -149,12 +150,15 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
   // Raising a fence is safe to repeat, and the next connection may lead to the new primary.
   const lendForRaising: Lend = (use) =>
     lendOnce(use).catch((error: unknown) => (isOfOldPrimary(error) ? lendOnce(use) : Promise.reject(error)));
+  const core = findCorePool(pool)!;
   return {
-    openRow: (place) => openMysqlRow(lendForRaising, place),
+    openRow: (place) =>
+      openMysqlRow({ lend: lendForRaising, checkPrimary: (readOnly) => checkPrimary(core, readOnly) }, place),
     raiseBeside(place, epoch, signal) {
-      const core = findCorePool(pool)!;
       return lendSpare(core, createConnector(core, spareMarker, 1), signal, async (connection) => {
-        const row = await openMysqlRow((use) => use((statement) => query(connection, statement)), place);
+        const lendThis: Lend = (use) => use((statement) => query(connection, statement));
+        // This connection is new, so it leads to the server that has the address now.
+        const row = await openMysqlRow({ lend: lendThis, checkPrimary: async () => {} }, place);
         return row.tryToRaise(epoch, true);
       });
     },

@@ -1,13 +1,18 @@
 // @module-tag long
 /** After a switchover, the old primary is read-only and keeps its connections. New connections reach the new primary. */
 import { connect } from "node:net";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Fence, raiseFence } from "../../../store/index.ts";
+import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
+import { startProxy } from "../servers/proxy.ts";
 import type { Server } from "../servers/servers.ts";
+import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2 } from "./pools.ts";
 import { findCode, isPassedOver } from "./set-up.ts";
+
+vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
 const { ask, open } = mysql2("mysql2/promise");
 let names = 0;
@@ -138,10 +143,40 @@ describe.skipIf(isPassedOver).each([
     expect([await findCode(outcome), await countCharges()]).toEqual(["ER_OPTION_PREVENTS_STATEMENT", [0, 0]]);
   });
 
-  test("raiseFence throws if the address still leads to the old primary", async () => {
-    const { name } = await switchOver("root", false);
-    const pool = await open(old.port);
-    onTestFinished(() => void pool.end());
-    expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("transaction");
+  describe("while the address still leads to the read-only server,", () => {
+    async function stay(user: string) {
+      const given = await switchOver(user, false);
+      const proxy = await startProxy(old.port);
+      const address = { port: proxy.port };
+      const pool = await open(0, { user, size: 1, more: { stream: () => connect(address.port, "127.0.0.1") } });
+      onTestFinished(() => Promise.resolve(pool.end()).then(proxy.close));
+      return { ...given, pool, proxy, address };
+    }
+
+    test("the server refuses an ordinary user", async () => {
+      const { pool, name } = await stay("app");
+      expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("ER_OPTION_PREVENTS_STATEMENT");
+    });
+
+    test("a privileged user works there with a warning, and without a login for each transaction", async () => {
+      const { pool, proxy, name, charge, countCharges } = await stay("root");
+      vi.useFakeTimers({ toFake: ["performance"] });
+      onTestFinished(() => void vi.useRealTimers());
+      vi.mocked(warn).mockClear();
+      const fence = await raiseFence(pool, name, { epoch: 2 });
+      await fence.transaction(charge);
+      await protect(pool, fence, charge);
+      expect([await countCharges(), proxy.opened]).toEqual([[2, 0], 2]);
+      expect(vi.mocked(warn).mock.lastCall?.[1].message).toContain("read_only");
+    });
+
+    test("a privileged user follows once the address has moved", async () => {
+      const { pool, address, name, charge, countCharges } = await stay("root");
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      address.port = next.port;
+      await eventually(() => expect(fence.transaction(() => {})).rejects.toThrow("read-only"));
+      await fence.transaction(charge);
+      expect(await countCharges()).toEqual([0, 1]);
+    });
   });
 });
