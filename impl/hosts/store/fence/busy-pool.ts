@@ -2,16 +2,18 @@
  * How `raiseFence` waits for a pool that does not answer. That has three possible causes:
  *
  * 1. Statements that wait for the locks of a paused leader fill the pool. Raising the fence beside the pool frees them.
- * 2. Other work fills the pool. The fence then rises beside the pool, which stays full. A connection will become free.
+ * 2. Other work fills the pool. The fence then rises beside the pool, which stays full.
  * 3. The server or the network is down. Nothing answers beside the pool either.
  *
  * So after a second, the fence is also raised over a spare connection, and again every 10 seconds. Each time that this
  * shows the second cause, the limit of 30 seconds starts again. Only the pool's own answer ends the wait with success.
+ * `pool-progress.ts` ends it if the other work gives no connection back.
  */
 import { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { warn } from "../../warnings.ts";
 import type { Database } from "./database.ts";
+import { PoolProgress } from "./pool-progress.ts";
 import type { RowPlace } from "./row.ts";
 import { isFulfilledWithin } from "./time-limit.ts";
 
@@ -42,6 +44,7 @@ export async function awaitPool<Value>(send: () => Promise<Value>, raising: Rais
   const { database, signal } = raising;
   const over = new AbortController();
   const request = repeatWhileFull(send, over.signal);
+  const progress = database.pool && new PoolProgress(database.pool);
   let silentSeconds = 0;
   let beside: "failed" | "trying" | "clear" = "failed";
   let cause: unknown;
@@ -53,7 +56,7 @@ export async function awaitPool<Value>(send: () => Promise<Value>, raising: Rais
       cause = error;
       beside = "failed";
     }
-    if (beside === "clear" && database.isFull?.()) silentSeconds = 0;
+    if (beside === "clear" && database.pool?.isFull()) silentSeconds = 0;
   }
   const isTryDue = (seconds: number): boolean =>
     beside === "failed" || (beside === "clear" && seconds % probeSeconds === 0);
@@ -63,6 +66,8 @@ export async function awaitPool<Value>(send: () => Promise<Value>, raising: Rais
       signal?.throwIfAborted();
       silentSeconds += 1;
       if (silentSeconds >= mostSilentSeconds) throw describeSilentPool(database, cause);
+      progress?.noteSecond();
+      if (progress?.isStuck()) throw describeStuckPool(progress.stillSeconds);
       if (seconds === mostSilentSeconds) warn(undefined, new HostError("transaction", busyPool));
       if (isTryDue(seconds)) void tryBeside();
     }
@@ -100,9 +105,17 @@ async function repeatWhileFull<Value>(send: () => Promise<Value>, signal: AbortS
 const enlargePool = "Give the pool more connections, or run less work at once.";
 const busyPool = `raiseFence has waited ${mostSilentSeconds} seconds for a pool whose connections are all in use, and goes on waiting\n${enlargePool} Check that your code releases each connection.`;
 
+function describeStuckPool(seconds: number): HostError {
+  const cause = `raiseFence: the connections of the pool are all in use, and none has come back for ${seconds} seconds`;
+  return new HostError(
+    "transaction",
+    `${cause}\nCheck that your code releases each connection, and that its statements have a timeout. ${enlargePool}`,
+  );
+}
+
 function describeSilentPool(database: Database, cause: unknown): HostError {
   const silence = `raiseFence: the pool has not answered for ${mostSilentSeconds} seconds`;
-  const message = database.isFull?.()
+  const message = database.pool?.isFull()
     ? `${silence}: its connections are all in use, and the fence could not be raised over a further one\n${enlargePool} Check the database, too.`
     : `${silence}\nCheck the database, and whether all connections of the pool are in use.`;
   return new HostError("transaction", message, { cause });

@@ -9,13 +9,23 @@ export type Body<Value> = (client: object, run: Run, begin?: Begin) => Promise<V
 /** Whether the server is working on the commit. `ask` uses another connection than the transaction. */
 export type CommitCheck = (ask: Run) => Promise<boolean>;
 
+/** How much of a pool is in use. */
+export interface PoolState {
+  /** The same object for all fences of the pool. */
+  readonly identity: object;
+  /** Whether the pool has as many connections as it may have, and none is idle. */
+  isFull(): boolean;
+  /** Values of which one changes whenever a connection comes back and is lent again. */
+  listLoans(): readonly unknown[];
+}
+
 /** The database behind a pool. */
 export interface Database {
   openRow(place: RowPlace): Promise<FenceRow>;
   /** Calls `tryToRaise` over a connection beside the pool, and ends transactions. postgres.js cannot open one. */
   raiseBeside?(place: RowPlace, epoch: number, signal: AbortSignal): ReturnType<FenceRow["tryToRaise"]>;
-  /** Whether the pool has as many connections as it may have, and none is idle. */
-  isFull?(): boolean;
+  /** postgres.js does not show its state. */
+  readonly pool?: PoolState;
   /**
    * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
    *

@@ -5,6 +5,7 @@ import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
 import { type Adopted, type Body, type CommitCheck, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
+import { noteTransaction } from "./pool-progress.ts";
 import {
   type Begin,
   connectionEnded,
@@ -58,8 +59,14 @@ export interface Fence<Client> {
 const isolations: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
 const kinds: Readonly<Record<string, Kind>> = { isolation: "string" };
 
-/** The fence of a leader whose epoch is in the row. */
-export function createFence<Client>(database: Database, row: FenceRow, place: RowPlace, epoch: number): Fence<Client> {
+/** The fence of a leader whose epoch is in the row. @param signal - of the reign; it ends no transaction */
+export function createFence<Client>(
+  database: Database,
+  row: FenceRow,
+  place: RowPlace,
+  epoch: number,
+  signal?: AbortSignal,
+): Fence<Client> {
   const { name, isReadOnly } = place;
 
   async function withLock<Value>(
@@ -68,9 +75,11 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
     use: (held: RowLock) => Promise<Value>,
   ): Promise<Value> {
     const held = await row.lock(run, epoch, begin);
+    const noteEnd = noteTransaction(database.pool, signal);
     try {
       return await use(held);
     } finally {
+      noteEnd();
       held.forget?.();
     }
   }

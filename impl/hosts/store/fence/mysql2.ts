@@ -86,6 +86,12 @@ function isFull(pool: object): boolean {
   return config.connectionLimit > 0 && all?.length >= config.connectionLimit && idle?.length === 0;
 }
 
+/** The first in the queue changes when a connection is passed on. A pool without a queue has the time of each release. */
+function listLoans(pool: object): readonly unknown[] {
+  const releaseTimes = driver.listConnections(pool)?.map((connection) => Object(connection).lastActiveTime) ?? [];
+  return [Object(pool)._connectionQueue?.get?.(0), ...releaseTimes];
+}
+
 /** Reads the flag `SERVER_STATUS_IN_TRANS` in the answer to a statement without rows. */
 function isInTransaction(answer: unknown): boolean {
   const [header] = answer as readonly [{ readonly serverStatus: number }];
@@ -162,7 +168,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
         return row.tryToRaise(epoch, true);
       });
     },
-    isFull: () => isFull(pool.pool),
+    pool: { identity: core, isFull: () => isFull(core), listLoans: () => listLoans(core) },
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
     adopt: (run) => adoptWatched(pool.pool, driver, run),
     noteFailure(error) {

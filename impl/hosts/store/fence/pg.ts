@@ -106,7 +106,12 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
         return row.tryToRaise(epoch, true);
       });
     },
-    isFull: () => pool.idleCount === 0 && pool.totalCount >= Number(pool.options?.max),
+    pool: {
+      identity: pool,
+      isFull: () => pool.idleCount === 0 && pool.totalCount >= Number(pool.options?.max),
+      // A client gets a new function `release` for each loan.
+      listLoans: () => driver.listConnections(pool)?.map((client) => Object(client).release) ?? [],
+    },
     adopt: (run) =>
       isReadOnly
         ? { run }

@@ -43,7 +43,8 @@ const mostTryMs = 1_000;
  * @remarks
  * If an earlier leader is still inside a transaction after 100 milliseconds, its connection is ended, which rolls the
  * transaction back. Calling it again with the same epoch changes nothing. With `pg` and `mysql2`, it waits for a pool
- * whose connections are all in use as long as the server answers.
+ * whose connections are all in use as long as the server answers and connections come back. It gives up after 30
+ * seconds without one, or after 10 minutes if a fenced transaction has one.
  *
  * @param pool - of the database that has your data. The election may use any other store or host
  * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own
@@ -76,7 +77,7 @@ export async function raiseFence<Client>(
   const row = await awaitPool(() => database.openRow(place), raising);
   const stored = await raise(row, raising);
   if (stored !== epoch) throw describeRefusal(name, epoch, stored);
-  return createFence(database, row, place, epoch);
+  return createFence(database, row, place, epoch, reign.signal);
 }
 
 /** Tries until the row has at least this epoch, and returns the epoch that it has. */

@@ -6,7 +6,7 @@ import { raiseFence } from "../../../store/index.ts";
 import { warn } from "../../../warnings.ts";
 import { startProxy } from "../servers/proxy.ts";
 import { type Client, mysql2, pg, postgresJs } from "./pools.ts";
-import { findCode, hurryTimers, isPassedOver, servers, setUp, useServers } from "./set-up.ts";
+import { createLatch, findCode, hurryTimers, isPassedOver, servers, setUp, useServers } from "./set-up.ts";
 
 vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
@@ -27,24 +27,35 @@ describe.skipIf(isPassedOver)("Behind a busy pool", () => {
     ["MySQL", {}, mysql2("mysql2/promise")],
     ["MariaDB", { waitForConnections: false }, mysql2("mysql2/promise")],
   ] as const)("of %s with %j, raiseFence", (place, more, driver) => {
-    async function fillPool() {
+    /** A pool of one connection. Its fence `other` is that of another job. */
+    async function openPool() {
       const given = await setUp(place, driver);
       const proxy = await startProxy(servers.get(place)!.port);
       onTestFinished(proxy.close);
       const busy = await given.open({ size: 1, more }, proxy.port);
-      const client = await borrow(busy);
-      Object(client).on("error", () => {});
-      hurryTimers(15);
+      const otherRun = new AbortController();
+      const other = await raiseFence(busy, `${given.name}_other`, { epoch: 1, signal: otherRun.signal });
       vi.mocked(warn).mockClear();
-      return { ...given, proxy, busy, client, options: { table: `${given.name}_fences` } };
+      return { ...given, proxy, busy, other, otherRun, options: { table: `${given.name}_fences` } };
+    }
+
+    /** The other job keeps the connection in a fenced transaction, until `release`. */
+    async function fillPool() {
+      const given = await openPool();
+      const [begun, released] = [createLatch(), createLatch()];
+      void findCode(given.other.transaction(() => Promise.all([begun.open(), released.opened])));
+      await begun.opened;
+      onTestFinished(released.open);
+      hurryTimers(15);
+      return { ...given, release: released.open };
     }
 
     test.each([true, false])("waits and warns while the server answers (the table exists: %s)", async (exists) => {
-      const { pool, name, read, add, busy, client, options } = await fillPool();
+      const { pool, name, read, add, busy, release, options } = await fillPool();
       if (exists) await raiseFence(pool, name, { epoch: 1 }, options);
       const outcome = findCode(raiseFence(busy, name, { epoch: 2 }, options).then((fence) => fence.transaction(add)));
       await passSeconds(45);
-      client.release();
+      release();
       expect([await outcome, await read()]).toEqual(["done", 1]);
       expect(vi.mocked(warn).mock.calls.map(([, { message }]) => message)).toEqual([expect.stringContaining("pool")]);
     });
@@ -56,6 +67,39 @@ describe.skipIf(isPassedOver)("Behind a busy pool", () => {
       await passSeconds(35);
       run.abort("too long");
       expect(await outcome).toBe("too long");
+    });
+
+    test("gives up after 30 seconds if the connection has leaked", async () => {
+      const { name, busy, other, options } = await openPool();
+      await other.transaction(() => {});
+      const client = await borrow(busy);
+      Object(client).on("error", () => {});
+      hurryTimers(15);
+      await expect(raiseFence(busy, name, { epoch: 1 }, options)).rejects.toThrow(/pool .* come back for 30 seconds/);
+      client.release();
+    });
+
+    test("gives up after 30 seconds if a fenced transaction has outlived its run", async () => {
+      const { name, busy, otherRun, options } = await fillPool();
+      otherRun.abort();
+      await expect(raiseFence(busy, name, { epoch: 1 }, options)).rejects.toThrow("come back for 30 seconds");
+    });
+
+    test("waits as long as other work passes the connection on", async () => {
+      const { name, busy, options } = await openPool();
+      let client = await borrow(busy);
+      hurryTimers(15);
+      // A pool without a queue rejects these requests, so the connection is taken again at once.
+      const queue = "waitForConnections" in more ? [] : [borrow(busy), borrow(busy)];
+      const outcome = findCode(raiseFence(busy, name, { epoch: 1 }, options));
+      for (let turn = 0; turn < 2; turn++) {
+        await passSeconds(20);
+        client.release();
+        client = await (queue[turn] ?? borrow(busy));
+      }
+      await passSeconds(5);
+      client.release();
+      expect(await outcome).toBe("done");
     });
 
     test("gives up and names the pool once the server is silent", async () => {
