@@ -8,14 +8,14 @@ import { hasGalera, startGalera, startGroup } from "../servers/mysql-clusters.ts
 import type { Server } from "../servers/servers.ts";
 import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2, type Settings } from "./pools.ts";
-import { createLatch, findCode, isPassedOver, servers, setUp } from "./set-up.ts";
+import { createLatch, findCode, isPassedOver, protect, servers, setUp } from "./set-up.ts";
 
 const driver = mysql2("mysql2/promise");
 const { ask } = driver;
 const lacksGalera = !hasGalera && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 
 /** The codes of a transaction that is rolled back. A node that lags behind cannot see the later epoch yet. */
-const refusals = ["fenced", "ER_LOCK_DEADLOCK", "ER_TRANSACTION_ROLLBACK_DURING_COMMIT"];
+const refusals = ["fenced", "ER_LOCK_DEADLOCK", "ER_TRANSACTION_ROLLBACK_DURING_COMMIT", "ER_ERROR_DURING_COMMIT"];
 
 describe.skipIf(isPassedOver || lacksGalera).each([
   ["Galera", "MariaDB", startGalera],
@@ -56,19 +56,6 @@ describe.skipIf(isPassedOver || lacksGalera).each([
   async function readEpoch(pool: Client, name: string): Promise<unknown> {
     const rows = await ask(pool, `select epoch from interregnum_fences where name = '${name}' and connection_id = 0`);
     return rows[0]?.["epoch"];
-  }
-
-  /** Runs the work under `protect`, in a transaction of its own. */
-  async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
-    const client = await Object(pool).getConnection();
-    const run = (statement: string) => ask(client, statement);
-    try {
-      await run("begin");
-      await fence.protect(run, () => work(client));
-      await run("commit");
-    } finally {
-      client.release();
-    }
   }
 
   /** The two ways to run a fenced transaction. */

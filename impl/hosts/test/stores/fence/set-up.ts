@@ -64,6 +64,22 @@ export async function setUp(place: Place, driver: Driver) {
   return { ask, open, pool, name, read, write, add, stall };
 }
 
+/** Runs the work under `protect`, in a transaction of its own on a pool of `mysql2/promise`. */
+export async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
+  const client = await Object(pool).getConnection();
+  const run = (statement: string) => client.query(statement);
+  try {
+    await run("begin");
+    await fence.protect(run, () => work(client));
+    await run("commit");
+  } catch (error) {
+    await run("rollback");
+    throw error;
+  } finally {
+    client.release();
+  }
+}
+
 /** Lets the fence's limit run out sooner, by default after less than a second. */
 export function hurryTimers(factor = 40): void {
   const { wait } = hostTime;

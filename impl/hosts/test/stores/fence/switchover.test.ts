@@ -2,7 +2,7 @@
 /** After a switchover, the old primary is read-only and keeps its connections. New connections reach the new primary. */
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { type Fence, raiseFence } from "../../../store/index.ts";
+import { raiseFence } from "../../../store/index.ts";
 import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
@@ -10,7 +10,7 @@ import { startProxy } from "../servers/proxy.ts";
 import type { Server } from "../servers/servers.ts";
 import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2 } from "./pools.ts";
-import { findCode, isPassedOver } from "./set-up.ts";
+import { findCode, isPassedOver, protect } from "./set-up.ts";
 
 vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
@@ -53,21 +53,6 @@ describe.skipIf(isPassedOver).each([
     const count = async ({ port }: Server) =>
       (await askMysql(port, "select 1 from charges where name = ?", name)).length;
     return { pool, name, options, fence, charge, countCharges: () => Promise.all([old, next].map(count)) };
-  }
-
-  async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
-    const client = await Object(pool).getConnection();
-    const run = (statement: string) => ask(client, statement);
-    try {
-      await run("begin");
-      await fence.protect(run, () => work(client));
-      await run("commit");
-    } catch (error) {
-      await run("rollback");
-      throw error;
-    } finally {
-      client.release();
-    }
   }
 
   // The server lets `root` write despite `read_only`.
