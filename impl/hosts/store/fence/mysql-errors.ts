@@ -1,6 +1,6 @@
 /** What the errors of MySQL and MariaDB mean for a fence. */
 import { HostError } from "../../portable/error.ts";
-import { isWritable, numberOfError, oldPrimaryErrors } from "../adapters/mysql/mysql-connection.ts";
+import { numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
 import type { Run } from "./row.ts";
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
@@ -44,18 +44,20 @@ export function isConflict(error: unknown): boolean {
   return number === errors.deadlock || number === errors.notCertified;
 }
 
-class ReadOnlyServer extends HostError {
-  constructor() {
-    super("transaction", "the fence has found a read-only MySQL server, such as a replica\nConnect to the primary.");
-  }
+/** Whether the server has answered a commit by rolling the transaction back. Other errors leave the outcome open. */
+export function isRefusedCommit(error: unknown): boolean {
+  return isConflict(error) || readOnlyErrors.includes(numberOfError(error));
 }
 
-/** Throws if the server has `read_only`. A fence on the old primary would not see the epoch of a later leader. */
-export function checkPrimary(readOnly: string): void {
-  if (!isWritable(readOnly)) throw new ReadOnlyServer();
+/** The error for a connection to a read-only server, whose address has moved on to a writable one. */
+export class OldPrimary extends HostError {
+  constructor() {
+    const cause = "this connection leads to a read-only MySQL server, and new connections lead to a writable one";
+    super("transaction", `${cause}\nThat is normal after a switchover. Try again: the fence replaces the connections.`);
+  }
 }
 
 /** Whether the error says that the connection may still lead to the old primary, after a switchover. */
 export function isOfOldPrimary(error: unknown): boolean {
-  return error instanceof ReadOnlyServer || hasNumber(error, oldPrimaryErrors);
+  return error instanceof OldPrimary || hasNumber(error, oldPrimaryErrors);
 }

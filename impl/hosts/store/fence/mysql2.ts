@@ -6,7 +6,8 @@ import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-co
 import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { isOfOldPrimary } from "./mysql-errors.ts";
-import { type Lend, openMysqlRow } from "./mysql-row.ts";
+import { type Lend, openMysqlRow, rollback } from "./mysql-row.ts";
+import { checkPrimary } from "./mysql-switchover.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { beginning, committing } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
@@ -15,8 +16,11 @@ import { adoptWatched, type Driver } from "./watched-pool.ts";
 export interface Mysql2Pool {
   /** The pool with callbacks behind this one. */
   readonly pool: EventEmitter;
-  getConnection(): Promise<Connection & { release(): void; readonly connection: CoreConnection }>;
+  getConnection(): Promise<Lent>;
 }
+
+/** A connection with promises that a pool has lent. */
+type Lent = Connection & { release(): void; readonly connection: CoreConnection };
 
 /** The connection with callbacks behind one with promises. */
 interface CoreConnection {
@@ -25,18 +29,25 @@ interface CoreConnection {
   destroy(): void;
 }
 
+const afterFailure =
+  "the fence has closed this connection after a failed transaction\nSee the error of that transaction.";
+const byWork = "the work has closed this connection with destroy()\nIts transaction is rolled back.";
+
 /** `destroy` alone waits for the server, and never settles a statement that gets no answer. An error of the socket does. */
-function close(connection: CoreConnection): void {
+function close(connection: CoreConnection, message = afterFailure): void {
   connection.on("error", () => {});
   connection.destroy();
-  const cause = "the fence has closed this connection after a failed transaction";
-  connection.stream.destroy(new HostError("transaction", `${cause}\nSee the error of that transaction.`));
+  connection.stream.destroy(new HostError("transaction", message));
 }
+
+/** The connections that must not stay in their pool. */
+const retired = new WeakSet<object>();
 
 const driver: Driver = {
   senders: ["query", "execute"],
   listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
   releaser: "releaseConnection",
+  isRetired: (connection) => retired.has(connection),
   // A connection that has ended comes here too, without its pool.
   discard: (release, [connection]) =>
     Object(connection)._pool ? close(connection as CoreConnection) : release(connection),
@@ -45,9 +56,6 @@ const driver: Driver = {
     restore: "set local autocommit = @interregnum_protect",
   },
 };
-
-/** The connections that must not stay in their pool. */
-const retired = new WeakSet<object>();
 
 function closeIfRetired(connection: CoreConnection): void {
   if (retired.has(connection)) close(connection);
@@ -63,14 +71,26 @@ function retireConnections(pool: EventEmitter): void {
   if (!pool.listeners("release").includes(closeIfRetired)) pool.on("release", closeIfRetired);
 }
 
+/** A busy pool passes a connection straight to the next in its queue, without the event `release`. */
+async function takeConnection(pool: Mysql2Pool): Promise<Lent> {
+  for (;;) {
+    const lent = await pool.getConnection();
+    if (!retired.has(lent.connection)) return lent;
+    close(lent.connection);
+  }
+}
+
 function isFull(pool: object): boolean {
   const { config, _allConnections: all, _freeConnections: idle } = Object(pool);
   // The limit 0 means that there is none.
   return config.connectionLimit > 0 && all?.length >= config.connectionLimit && idle?.length === 0;
 }
 
-/** The last words override the server's `completion_type`. */
-const rollback = "rollback and no chain no release";
+/** The first in the queue changes when a connection is passed on. A pool without a queue has the time of each release. */
+function listLoans(pool: object): readonly unknown[] {
+  const releaseTimes = driver.listConnections(pool)?.map((connection) => Object(connection).lastActiveTime) ?? [];
+  return [Object(pool)._connectionQueue?.get?.(0), ...releaseTimes];
+}
 
 /** Reads the flag `SERVER_STATUS_IN_TRANS` in the answer to a statement without rows. */
 function isInTransaction(answer: unknown): boolean {
@@ -85,12 +105,12 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
    */
   async function lend<Value>(
     variables: Readonly<Record<string, number>>,
-    use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Connection) => Promise<Value>,
+    use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Lent) => Promise<Value>,
   ): Promise<Value> {
     const names = Object.keys(variables);
     const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
     const restore = names.map((name) => `local ${name} = @interregnum_${name}`);
-    const connection = await pool.getConnection();
+    const connection = await takeConnection(pool);
     const run = limitStatements(
       (statement) => connection.query(statement),
       () => retireConnections(pool.pool),
@@ -136,16 +156,19 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
   // Raising a fence is safe to repeat, and the next connection may lead to the new primary.
   const lendForRaising: Lend = (use) =>
     lendOnce(use).catch((error: unknown) => (isOfOldPrimary(error) ? lendOnce(use) : Promise.reject(error)));
+  const core = findCorePool(pool)!;
   return {
-    openRow: (place) => openMysqlRow(lendForRaising, place),
+    openRow: (place) =>
+      openMysqlRow({ lend: lendForRaising, checkPrimary: (readOnly) => checkPrimary(core, readOnly) }, place),
     raiseBeside(place, epoch, signal) {
-      const core = findCorePool(pool)!;
       return lendSpare(core, createConnector(core, spareMarker, 1), signal, async (connection) => {
-        const row = await openMysqlRow((use) => use((statement) => query(connection, statement)), place);
+        const lendThis: Lend = (use) => use((statement) => query(connection, statement));
+        // This connection is new, so it leads to the server that has the address now.
+        const row = await openMysqlRow({ lend: lendThis, checkPrimary: async () => {} }, place);
         return row.tryToRaise(epoch, true);
       });
     },
-    isFull: () => isFull(pool.pool),
+    pool: { identity: core, isFull: () => isFull(core), listLoans: () => listLoans(core) },
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
     adopt: (run) => adoptWatched(pool.pool, driver, run),
     noteFailure(error) {
@@ -159,8 +182,9 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
           if (isolation !== undefined) await run(`set transaction isolation level ${isolation}`);
           await run(start);
         }
+        const destroy = (): void => close(connection.connection, byWork);
         // The beginning of a transaction commits the one before.
-        return transactOn(connection, run, { begin, commits: [committing, beginning] }, body, discard);
+        return transactOn(connection, run, { begin, commits: [committing, beginning], destroy }, body, discard);
       });
     },
   };

@@ -1,13 +1,18 @@
 // @module-tag long
 /** After a switchover, the old primary is read-only and keeps its connections. New connections reach the new primary. */
 import { connect } from "node:net";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { type Fence, raiseFence } from "../../../store/index.ts";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { raiseFence } from "../../../store/index.ts";
+import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
+import { startProxy } from "../servers/proxy.ts";
 import type { Server } from "../servers/servers.ts";
+import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2 } from "./pools.ts";
-import { findCode, isPassedOver } from "./set-up.ts";
+import { findCode, isPassedOver, protect } from "./set-up.ts";
+
+vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
 const { ask, open } = mysql2("mysql2/promise");
 let names = 0;
@@ -50,21 +55,6 @@ describe.skipIf(isPassedOver).each([
     return { pool, name, options, fence, charge, countCharges: () => Promise.all([old, next].map(count)) };
   }
 
-  async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
-    const client = await Object(pool).getConnection();
-    const run = (statement: string) => ask(client, statement);
-    try {
-      await run("begin");
-      await fence.protect(run, () => work(client));
-      await run("commit");
-    } catch (error) {
-      await run("rollback");
-      throw error;
-    } finally {
-      client.release();
-    }
-  }
-
   // The server lets `root` write despite `read_only`.
   describe.each([
     ["app", false],
@@ -93,10 +83,85 @@ describe.skipIf(isPassedOver).each([
     });
   });
 
-  test("raiseFence throws if the address still leads to the old primary", async () => {
-    const { name } = await switchOver("root", false);
-    const pool = await open(old.port);
+  describe("behind a queue at the pool,", () => {
+    /** Reads without a break, on more connections than the pool has. The old primary still answers. */
+    function keepBusy(pool: Client): () => Promise<unknown> {
+      let isOver = false;
+      const readers = Array.from({ length: 15 }, async () => {
+        while (!isOver) await ask(pool, "do sleep(0.01)");
+      });
+      return () => {
+        isOver = true;
+        return Promise.all(readers);
+      };
+    }
+
+    test("raiseFence reaches the new primary in one call", async () => {
+      const { pool, name, charge, countCharges } = await switchOver("app", false);
+      const stop = keepBusy(pool);
+      const fence = await raiseFence(pool, name, { epoch: 2 });
+      for (let round = 0; round < 10; round++) await fence.transaction(charge);
+      await stop();
+      expect(await countCharges()).toEqual([0, 10]);
+    });
+
+    test("only one call of fence.protect fails", async () => {
+      const { pool, fence, charge, countCharges } = await switchOver("app", false);
+      const stop = keepBusy(pool);
+      await expect(protect(pool, fence, charge)).rejects.toThrow("read-only");
+      for (let round = 0; round < 10; round++) await protect(pool, fence, charge);
+      await stop();
+      expect(await countCharges()).toEqual([0, 10]);
+    });
+  });
+
+  test("a commit that read_only refuses gives the error of the server", async () => {
+    const { name, charge, countCharges } = await switchOver("app", false);
+    await askMysql(old.port, "set global read_only = 0");
+    const pool = await open(old.port, { user: "app" });
     onTestFinished(() => void pool.end());
-    expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("transaction");
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const outcome = fence.transaction(async (client) => {
+      await charge(client);
+      await askMysql(old.port, "set global read_only = 1");
+    });
+    expect([await findCode(outcome), await countCharges()]).toEqual(["ER_OPTION_PREVENTS_STATEMENT", [0, 0]]);
+  });
+
+  describe("while the address still leads to the read-only server,", () => {
+    async function stay(user: string) {
+      const given = await switchOver(user, false);
+      const proxy = await startProxy(old.port);
+      const address = { port: proxy.port };
+      const pool = await open(0, { user, size: 1, more: { stream: () => connect(address.port, "127.0.0.1") } });
+      onTestFinished(() => Promise.resolve(pool.end()).then(proxy.close));
+      return { ...given, pool, proxy, address };
+    }
+
+    test("the server refuses an ordinary user", async () => {
+      const { pool, name } = await stay("app");
+      expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("ER_OPTION_PREVENTS_STATEMENT");
+    });
+
+    test("a privileged user works there with a warning, and without a login for each transaction", async () => {
+      const { pool, proxy, name, charge, countCharges } = await stay("root");
+      vi.useFakeTimers({ toFake: ["performance"] });
+      onTestFinished(() => void vi.useRealTimers());
+      vi.mocked(warn).mockClear();
+      const fence = await raiseFence(pool, name, { epoch: 2 });
+      await fence.transaction(charge);
+      await protect(pool, fence, charge);
+      expect([await countCharges(), proxy.opened]).toEqual([[2, 0], 2]);
+      expect(vi.mocked(warn).mock.lastCall?.[1].message).toContain("read_only");
+    });
+
+    test("a privileged user follows once the address has moved", async () => {
+      const { pool, address, name, charge, countCharges } = await stay("root");
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      address.port = next.port;
+      await eventually(() => expect(fence.transaction(() => {})).rejects.toThrow("read-only"));
+      await fence.transaction(charge);
+      expect(await countCharges()).toEqual([0, 1]);
+    });
   });
 });
