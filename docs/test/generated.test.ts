@@ -113,7 +113,7 @@ test.each(rows.filter(({ id, algorithm }) => id === algorithm))(
     const promised = model.claims.filter(({ kind, under }) => kind !== "sometimes" && under.length > 0);
     const linked = [...opening!.matchAll(/^\| \[.*?#([\w-]+)\) \|/gm)].map(([, place]) => place);
     expect(linked).toEqual(expect.arrayContaining([...placeClaims(promised).values()]));
-    expect(opening).not.toMatch(/Violated|Not tested/);
+    expect(opening).not.toMatch(/\*\*Violated|Not tested/);
     expect(page).not.toMatch(/It is never promised|^## (Variant|What was explored|Further scenarios)/m);
   },
 );
@@ -129,22 +129,23 @@ test("The opening of a page on an algorithm without epochs does not speak of the
 
 test("The opening on Raft says what holds in a partition", async () => {
   const page = (await getPages()).get("invariants/raft.md")!;
-  expect(/^- \*\*A partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
-    `"- **A partition:** Two processes can lead at once, but in different terms, so the term works as a fencing token. The minority cannot elect a leader on its own. Not promised, and can fail: [at most one leads](#at-most-one-leads). Every other safety promise applies. Afterwards, one process leads permanently."`,
+  expect(/^- \*\*Network partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
+    `"- **Network partition** (1 partition): Two processes can lead at once, but in different terms, so a fencing token can tell them apart. The minority cannot elect a leader on its own. Holds: [one leader per term](#one-leader-per-epoch) (proved) and 4 more promises. After it heals, one process leads permanently."`,
   );
 });
 
-test("The opening says “never two leaders” only if that is proved for any number of the fault", async () => {
+test("A line of the opening names the amount of its fault, and says if its answer is proved or not promised", async () => {
   const pages = await getPages();
-  const readRestart = (id: string): string => /^- \*\*A restart.*/m.exec(pages.get(`invariants/${id}.md`)!)![0];
-  expect(readRestart("record-lease")).toContain("There are never two leaders at once.");
-  for (const id of ["raft", "raft-log", "token-ring"]) expect(readRestart(id)).toContain("but several may.");
+  const readRestart = (id: string): string => /^- \*\*Crash-recovery.*/m.exec(pages.get(`invariants/${id}.md`)!)![0];
+  expect(readRestart("raft")).toContain("1 crash, 1 restart): No run has two leaders at once.");
+  expect(readRestart("record-lease")).toContain("No run has two leaders at once (proved).");
+  expect(readRestart("raft-log")).toMatch(/No run has two leaders at once \(.*?not promised\)/);
 });
 
-test("The opening tells the token ring from Raft, and counts a promise that no row decides by its premises", async () => {
+test("The opening tells the token ring from Raft, and says what a new cluster cannot show", async () => {
   const pages = await getPages();
-  expect(pages.get("invariants/token-ring.md")).toMatch(/^- \*\*A partition.*Each side can elect a leader/m);
-  expect(pages.get("invariants/raft-log.md")).toMatch(/^- \*\*A lost disk.*Not promised: .*new voters have caught up/m);
+  expect(pages.get("invariants/token-ring.md")).toMatch(/^- \*\*Network partition.*Each side can elect a leader/m);
+  expect(pages.get("invariants/record-lease.md")).toMatch(/^- \*\*Disk loss.*if the latest epoch was lost/m);
 });
 
 /** The first sentence on the premises in the section at a place, without its exceptions. */

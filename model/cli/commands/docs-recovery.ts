@@ -1,5 +1,6 @@
 /** The section of a page on whether an election recovers from each fault. */
 
+import { partition } from "../../../spec/crisis.ts";
 import {
   type CellResult,
   foundIn,
@@ -20,6 +21,8 @@ import { listCells } from "./matrix/cells.ts";
 import { describeLoops, describeRecoveryWithRequests } from "./matrix/matrix-notes.ts";
 import { listRecoveriesLeftOut } from "./matrix/matrix-report.ts";
 import type { Gathered } from "./matrix/matrix-runs.ts";
+
+const minorityIsOpen = "It was not checked whether the minority can elect a leader.";
 
 const moreEffort = "A higher `--max-states` adds no effort for recovery here. Give it to `interregnum matrix` instead.";
 
@@ -46,9 +49,10 @@ export function listAnswers(faults: readonly Gathered[], question: PageQuestion)
   const cells = findCells(faults, question);
   return faults.map(({ entry: { crisis } }) => {
     const cell = cells.find(({ entry }) => entry.crisis === crisis);
-    return cell === undefined
-      ? { fault: crisis!, leaders: markOf("undecided"), recovery: markOf("undecided") }
-      : { fault: crisis!, leaders: markSafety(safetyOf(cell)), recovery: markRecovery(recoveryOf(cell)) };
+    if (cell === undefined) return { fault: crisis!, leaders: markOf("undecided"), recovery: markOf("undecided") };
+    const leaders = markSafety(safetyOf(cell));
+    const remarks = crisis === partition.name && leaders.word === "fenced" ? [minorityIsOpen] : [];
+    return { fault: crisis!, leaders, remarks, recovery: markRecovery(recoveryOf(cell)) };
   });
 }
 

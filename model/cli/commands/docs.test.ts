@@ -36,12 +36,12 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(page.split(/^## /m)[1]).toMatchInlineSnapshot(`
     "Promises
 
-    What a single fault does to 3 processes:
+    The model checker found this for a new cluster of 3 processes. More or longer faults can do more harm.
 
-    - **A partition:** One such fault never gives two leaders at once. Every safety promise applies. Afterwards, there may never be exactly one leader again.
-    - **A restart** (*crash and return*): One such fault never gives two leaders at once. Every safety promise applies. Afterwards, there may never be exactly one leader again.
-    - **A pause** (*paused process*): One such fault never gives two leaders at once. Every safety promise applies. Afterwards, one process leads permanently.
-    - **A lost disk** (*amnesia*): There can be two leaders (split brain), and no fencing token protects your data. Not promised, and can fail: [leaders are chosen](#leaders-are-chosen) and [at most one leads](#at-most-one-leads). Afterwards, there may never be exactly one leader again.
+    - **Network partition** (1 partition): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). After it heals, there may never be exactly one leader again.
+    - **Crash-recovery** (*crash and return*: 1 crash, 1 restart): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
+    - **Pause** (*paused process*: 3 missed ticks): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, one process leads permanently.
+    - **Disk loss** (*amnesia*: 1 crash, 1 restart with an empty disk): There can be two leaders (split brain), and no fencing token protects your data. Violated, and not promised here: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
 
     | promise | statement | assumes | evidence |
     | --- | --- | --- | --- |
@@ -90,13 +90,13 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   expect(page).toContain("**Why it should hold.**");
   const [, opening] = page.split(/^## /m);
   expect(opening).toContain("| Any faults may occur. | **Violated** under disk loss and lost write. |");
-  expect(opening).toMatch(/A lost disk.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
+  expect(opening).toMatch(/Disk loss.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
   expect(page).toContain(", **within its premises**, a shortest counterexample");
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | undecided | undecided |");
   expect(limited).toContain("| partition | undecided | undecided |");
   expect(limited).toMatch(/^\| \[Leaders are chosen\].*Undecided under crash-stop/m);
-  expect(limited).toMatch(/^- \*\*A partition.*Undecided: \[leaders are chosen\]/m);
+  expect(limited).toMatch(/^- \*\*Network partition.*Undecided: \[leaders are chosen\]/m);
   // A search in rounds sees all of a few states before it looks at the limit.
   expect(limited).toContain("| calm | ✓ | ✓ |");
 });
@@ -214,8 +214,13 @@ test("After Ctrl-C, the finished faults get a page of their own, and the whole p
 
 test("The results say how late the messages are", { tags: ["long", "gate"] }, async () => {
   const page = await document("late", guide, "--crisis", "late-messages", "--nodes", "2");
-  expect(page).toContain("| Only one of: late messages. Then timely messages. |");
+  expect(page).toContain("| Only late messages. Then timely messages. |");
   expect(page).toMatch(/## Results\n\n.*at most 2 late ticks under \*late messages\*/);
+});
+
+test("The opening names the faults that options add to a scenario", { tags: "long" }, async () => {
+  const page = await document("twice", guide, "--crisis", "partition", "--crashes", "2", "--nodes", "2");
+  expect(page).toContain("- **Network partition** (2 crashes, 1 partition):");
 });
 
 /** Process 1 leads whenever it runs. */

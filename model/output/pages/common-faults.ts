@@ -1,108 +1,160 @@
-/** The first lines of a page: what the best-known faults do to the number of leaders, to the promises and to recovery. */
-import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
+/**
+ * The first lines of a page: what the best-known faults do to the number of leaders, to the promises and to recovery.
+ *
+ * @remarks
+ * A line only reports what was found in one scenario, and names the faults of that scenario. It concludes nothing about
+ * a claim that the scenario has not decided, nor about more faults. The table of promises says what is guaranteed.
+ */
+import { isLiveness } from "../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import { circumstances } from "../../checker/index.ts";
 import { counted, listed } from "../text/words.ts";
 import { writeList } from "./markdown.ts";
-import { listLuckyFaults } from "./premises.ts";
-import { type Answer, type Explained, type Explored, type LinkTo, listResults, type Subject } from "./subject.ts";
+import { listBudgets, listLuckyFaults } from "./premises.ts";
+import {
+  type Answer,
+  type Election,
+  type Explained,
+  type Explored,
+  type Finding,
+  type LinkTo,
+  listResults,
+  type Subject,
+} from "./subject.ts";
 
-/** The faults about which most readers ask first, by the names of their crises. */
+/** The faults about which most readers ask first, by the names of their scenarios. */
 const commonFaults: Readonly<Record<string, string>> = {
-  partition: "**A partition:**",
-  "crash and return": "**A restart** (*crash and return*):",
-  "paused process": "**A pause** (*paused process*):",
-  amnesia: "**A lost disk** (*amnesia*):",
+  partition: "Network partition",
+  "crash and return": "Crash-recovery",
+  "paused process": "Pause",
+  pause: "Pause",
+  amnesia: "Disk loss",
+  "lost file": "Disk loss",
 };
+
+const mutualExclusion = atMostOneLeads().name;
 
 /** Markdown: a line for each of these faults that was explored, below a sentence on their scenarios. */
 export function summarizeCommonFaults(
   promises: readonly Explained[],
-  subject: Subject,
+  { explored, election }: Subject,
   linkTo: LinkTo,
 ): readonly string[] {
   const rows = Object.keys(commonFaults).flatMap(
-    (fault) => subject.explored.find(({ name, isFault }) => isFault && name === fault) ?? [],
+    (fault) => explored.find(({ name, isFault }) => isFault && name === fault) ?? [],
   );
   const items = rows.flatMap((row) => {
-    const answer = subject.election?.answers.find(({ fault }) => fault === row.name);
+    const answer = election?.answers.find(({ fault }) => fault === row.name);
+    const results = listPromiseResults(promises, row, explored, linkTo).filter(
+      // The sentence on the leaders has said this already.
+      ({ finding, isPromised }) => !answer || finding.claim !== mutualExclusion || (isPromised && !holds(finding)),
+    );
     const sentences = [
-      ...(answer === undefined ? [] : [describeLeaders(answer.leaders, row, subject), ...(answer.remarks ?? [])]),
-      ...describePromises(promises, row, subject.explored, linkTo),
-      ...(answer === undefined ? [] : [describeRecovery(answer.recovery)]),
+      ...(answer === undefined ? [] : [describeLeaders(answer.leaders, row, election!), ...(answer.remarks ?? [])]),
+      ...describeHolding(results),
+      ...describeExceptions(results),
+      ...(answer === undefined ? [] : [describeRecovery(answer.recovery, row, election!)]),
     ];
-    return sentences.length === 0 ? [] : [commonFaults[row.name], ...sentences].join(" ");
+    return sentences.length === 0 ? [] : [labelRow(row), ...sentences].join(" ");
   });
   if (items.length === 0) return [];
   const processes = counted(rows[0]!.scenario.nodes, "process", "processes");
-  const store = subject.election?.hasStore === true ? ", one of which is the store" : "";
-  return [`What a single fault does to ${processes}${store}:`, writeList(items)];
+  const store = election?.hasStore === true ? ", one of which is the store" : "";
+  return [
+    `The model checker found this for a new cluster of ${processes}${store}. More or longer faults can do more harm.`,
+    writeList(items),
+  ];
 }
 
-/** Why a reader cannot rely on a promise under a fault, the worst reason first. */
-const exceptionLabels = {
-  broken: "**Violated although promised:**",
-  failing: "Not promised, and can fail:",
-  open: "Undecided:",
-  unpromised: "Not promised:",
-} as const;
+/** Markdown: the field's name for the fault, our name, and all faults of the scenario with their amounts. */
+function labelRow({ name, scenario }: Explored): string {
+  const label = commonFaults[name]!;
+  const ours = label.toLowerCase().includes(name) ? [] : [`*${name}*`];
+  const details = [...ours, listBudgets(scenario).join(", ")].filter((part) => part !== "");
+  return `**${label}**${details.length === 0 ? "" : ` (${details.join(": ")})`}:`;
+}
 
-function describePromises(
+/** The result of a promise in one scenario. */
+interface PromiseResult {
+  readonly link: string;
+  readonly finding: Finding;
+  /** Whether the scenario is within its premises. */
+  readonly isPromised: boolean;
+}
+
+/** A claim about liveness counts only where it is promised, since the last sentence of a line is on recovery. */
+function listPromiseResults(
   promises: readonly Explained[],
   row: Explored,
   all: readonly Explored[],
   linkTo: LinkTo,
-): readonly string[] {
-  const labelled = promises.map(({ claim }) => ({ claim, label: labelException(claim, row, all) }));
-  const exceptions = Object.values(exceptionLabels).flatMap((label) => {
-    const links = labelled.filter((one) => one.label === label).map(({ claim }) => linkTo(claim.name));
+): readonly PromiseResult[] {
+  return promises.flatMap(({ claim }) =>
+    listResults([row], claim.name).flatMap(({ finding }) => {
+      const isPromised = finding.claimed && !listLuckyFaults(claim, all).includes(row.name);
+      return isPromised || !isLiveness(claim) ? { link: linkTo(claim.name), finding, isPromised } : [];
+    }),
+  );
+}
+
+function holds({ verdict, isProved }: Finding): boolean {
+  return verdict.startsWith("holds") || isProved === true;
+}
+
+/** The first promise that holds, which on our pages is the main one, and the number of the others. */
+function describeHolding(results: readonly PromiseResult[]): readonly string[] {
+  const [first, ...others] = results.filter(({ finding, isPromised }) => isPromised && holds(finding));
+  if (first === undefined) return [];
+  const isBounded = ({ finding }: PromiseResult): boolean =>
+    finding.verdict === "holds within bounds" && finding.isProved !== true;
+  const evidence = first.finding.isProved === true ? " (proved)" : isBounded(first) ? " (within bounds)" : "";
+  const bounded = others.filter(isBounded).length;
+  const more = ` and ${counted(others.length, "more promise")}${bounded === 0 ? "" : ` (${bounded} within bounds)`}`;
+  return [`Holds: ${first.link}${evidence}${others.length === 0 ? "" : more}.`];
+}
+
+/** The promises on which a reader cannot rely, the worst first. */
+function describeExceptions(results: readonly PromiseResult[]): readonly string[] {
+  const groups: Readonly<Record<string, (result: PromiseResult) => boolean>> = {
+    "**Violated although promised:**": ({ finding, isPromised }) => isPromised && finding.verdict === "violated",
+    "Violated, and not promised here:": ({ finding, isPromised }) => !isPromised && finding.verdict === "violated",
+    "Undecided:": ({ finding, isPromised }) => isPromised && finding.verdict === "undecided" && !holds(finding),
+    "Not promised here:": ({ finding, isPromised }) =>
+      !isPromised && finding.verdict !== "violated" && finding.verdict !== "not tested",
+  };
+  return Object.entries(groups).flatMap(([label, isMember]) => {
+    const links = results.filter(isMember).map(({ link }) => link);
     return links.length === 0 ? [] : `${label} ${listed(links)}.`;
   });
-  const hasOthers = labelled.some(({ claim, label }) => label === undefined && !isLiveness(claim));
-  if (!hasOthers) return exceptions;
-  return [...exceptions, `Every ${exceptions.length === 0 ? "" : "other "}safety promise applies.`];
 }
 
-/** A claim that the row has not decided is judged by its premises. One about liveness counts only if it is promised. */
-function labelException(claim: Claim, row: Explored, all: readonly Explored[]): string | undefined {
-  const finding = listResults([row], claim.name)[0]?.finding;
-  const isMade = finding?.claimed ?? isClaimed(claim, circumstances(row.scenario));
-  const isViolated = finding?.verdict === "violated";
-  if (isMade && !listLuckyFaults(claim, all).includes(row.name)) {
-    if (isViolated) return exceptionLabels.broken;
-    return finding?.verdict === "undecided" && finding.isProved !== true ? exceptionLabels.open : undefined;
-  }
-  if (isLiveness(claim)) return undefined;
-  return isViolated ? exceptionLabels.failing : exceptionLabels.unpromised;
-}
-
-function describeLeaders(answer: Answer, row: Explored, { claims, election }: Subject): string {
-  const epoch = election!.epoch ?? "epoch";
+function describeLeaders(answer: Answer, row: Explored, { epoch = "epoch", lacksMutualExclusion }: Election): string {
   if (answer.word === "one") {
-    const { name } = atMostOneLeads();
-    // A search has tried one fault. Only a proof covers any number.
-    if (listResults([row], name)[0]?.finding.isProved === true) return "There are never two leaders at once.";
-    const repeated = { ...circumstances(row.scenario), times: Number.POSITIVE_INFINITY };
-    const isPromisedOften = claims.some(({ claim }) => claim.name === name && isClaimed(claim, repeated));
-    return `One such fault never gives two leaders at once${qualify(answer)}${isPromisedOften ? "" : ", but several may"}.`;
+    const isProved = listResults([row], mutualExclusion)[0]?.finding.isProved === true;
+    const isPromised = answer.isPromised && lacksMutualExclusion !== true;
+    return `No run has two leaders at once${isProved ? " (proved)" : qualify({ ...answer, isPromised })}.`;
   }
   if (answer.word === "fenced")
-    return `Two processes can lead at once, but in different ${epoch}s, so the ${epoch} works as a fencing token${qualify(answer)}.`;
+    return `Two processes can lead at once, but in different ${epoch}s, so a fencing token can tell them apart${qualify(answer)}.`;
   if (answer.word === "two") return "There can be two leaders (split brain), and no fencing token protects your data.";
   if (answer.word === "fenced or two") return "Two processes can lead at once.";
   return `Whether two processes can lead at once is ${answer.word === "not tested" ? "not tested" : "undecided"}.`;
 }
 
-function describeRecovery(answer: Answer): string {
-  if (answer.word === "recovers") return `Afterwards, one process leads permanently${qualify(answer)}.`;
-  if (answer.word === "loops") return "Afterwards, elections can go on forever (livelock).";
-  if (answer.word === "stuck") return "Afterwards, there may never be exactly one leader again.";
-  if (answer.word === "refused") return "Afterwards, a stale leader can stay, whose writes are refused.";
-  return "Recovery is undecided.";
+function describeRecovery(answer: Answer, { name, scenario }: Explored, { epoch }: Election): string {
+  const later = name === "partition" ? "After it heals" : "Afterwards";
+  if (answer.word === "loops") return `${later}, elections can go on forever (livelock).`;
+  if (answer.word === "stuck") return `${later}, there may never be exactly one leader again.`;
+  if (answer.word === "refused")
+    return `${later}, the only leader may have an old epoch, so a fence refuses all writes.`;
+  if (answer.word !== "recovers") return "Recovery is undecided.";
+  // A new cluster has no high epoch to lose.
+  const mayForget = epoch !== undefined && scenario.amnesia > 0;
+  const warning = mayForget ? ` In an older cluster, a fence may refuse it if the latest ${epoch} was lost.` : "";
+  return `${later}, one process leads permanently${qualify(answer)}.${warning}`;
 }
 
 /** What limits a good answer, after a space; empty if nothing does. */
 function qualify({ isPromised, isWithinBounds }: Answer): string {
-  const limits = [...(isWithinBounds ? ["checked within bounds"] : []), ...(isPromised ? [] : ["not promised"])];
-  return limits.length === 0 ? "" : ` (${limits.join(", but ")})`;
+  const limits = [...(isWithinBounds ? ["within bounds"] : []), ...(isPromised ? [] : ["not promised"])];
+  return limits.length === 0 ? "" : ` (${limits.join(", and ")})`;
 }

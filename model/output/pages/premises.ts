@@ -178,6 +178,15 @@ const budgets = {
   requests: ["request"],
 } as const;
 
+/** The faults and requests that a scenario allows, with their amounts. */
+export function listBudgets(scenario: Explored["scenario"]): readonly string[] {
+  return (Object.keys(budgets) as (keyof typeof budgets)[]).flatMap((budget) => {
+    const times = scenario[budget] ?? 0;
+    const [one, many] = budget === "partitions" && hasFailingLinks(scenario) ? failingLinkBudget : budgets[budget];
+    return times > 0 ? [counted(times, one, many)] : [];
+  });
+}
+
 /** The conditions of an exploration, as plain text. */
 export function listConditions({
   scenario,
@@ -187,11 +196,6 @@ export function listConditions({
   stopped,
   narrow,
 }: Explored): readonly string[] {
-  const faults = (Object.keys(budgets) as (keyof typeof budgets)[]).flatMap((budget) => {
-    const times = scenario[budget] ?? 0;
-    const [one, many] = budget === "partitions" && hasFailingLinks(scenario) ? failingLinkBudget : budgets[budget];
-    return times > 0 ? [counted(times, one, many)] : [];
-  });
   const bounds = Object.entries(scenario.bounds).map(([name, most]) => `${name} ≤ ${most}`);
   return [
     counted(scenario.nodes, "process", "processes"),
@@ -199,7 +203,7 @@ export function listConditions({
     `${scenario.timing} timers`,
     ...(scenario.links === null ? [] : [linksInWords(scenario.links)]),
     ...(scenario.start === "staggered" ? ["staggered start"] : []),
-    ...faults,
+    ...listBudgets(scenario),
     ...(scenario.crashing === undefined ? [] : [`only ${scenario.crashing.join(", ")} may crash`]),
     ...(scenario.cutMessages === "wait" ? ["messages on cut links may wait"] : []),
     ...(relativeEpochs ? ["relative epochs"] : []),

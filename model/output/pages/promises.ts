@@ -32,7 +32,7 @@ export function writePromises(subject: Subject, linkTo: LinkTo): readonly string
   const promises = claims.filter((one) => isPromise(one) && !one.isRecovery);
   const writeRow = (one: Explained): readonly string[] => [
     linkTo(one.claim.name, nameInFull(one)),
-    one.claim.words === one.claim.name ? "" : escapeText(one.claim.words),
+    one.claim.words === one.claim.name ? "The claim has no `words`." : escapeText(one.claim.words),
     summarizePremises(one.claim, subject.explored),
     summarizeEvidence(one, subject),
   ];
@@ -86,9 +86,9 @@ function summarizeEvidence({ claim, proof }: Explained, { explored, election }: 
     ...(whole > 0 ? [`${reach} ${place(whole)}`] : []),
     ...(bounded > 0 ? [`within bounds ${whole > 0 ? `in ${bounded}` : place(bounded)}`] : []),
   ];
-  const proved = cells.length - unproved.length;
+  const isPartlyProved = proof !== undefined && unproved.length < cells.length;
   const sentences = [
-    ...(proof !== undefined && proved > 0 ? [`[Proved](#proof) ${place(proved)}.`] : []),
+    ...(isPartlyProved ? [`[Proved](#proof), except ${locate(unproved.map((one) => one.explored.name))}.`] : []),
     ...(checks.length === 0 ? [] : [`Checked ${checks.join(", ")}.`]),
     ...(undecided.length === 0 ? [] : [`Undecided ${locate(undecided)}.`]),
   ];
@@ -138,7 +138,7 @@ function writeRecoveryRow(
       ? `[Recovery (checked, not promised)](${recoveryLink})`
       : linkTo(explained.claim.name, nameInFull(explained)),
     escapeText(explained?.claim.words ?? "After the last fault, one process leads permanently."),
-    summarizeRecovered(recovered, others),
+    `${summarizeRecovered(recovered, others)}${explained === undefined ? "" : ` ${linkTo(explained.claim.name, "Further assumptions")}.`}`,
     evidence.join(" "),
   ];
 }
@@ -152,7 +152,7 @@ function summarizeRecovered(recovered: readonly string[], others: readonly strin
     return `A single fault, then timely messages.${exceptions}`;
   }
   const names = recovered.map((fault) => escapeText(nameFault(fault)));
-  return `Only one of: ${names.join(", ")}. Then timely messages.`;
+  return `Only ${names.length === 1 ? names[0] : `one of: ${names.join(", ")}`}. Then timely messages.`;
 }
 
 /** Markdown: what the words of the table mean. */
