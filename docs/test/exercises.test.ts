@@ -25,7 +25,12 @@ async function expectViolation({ commands, solution }: Exercise): Promise<void> 
   const check = commands.at(-1)!;
   expect((await recorded(creation, { directory })).status).toBe(0);
   const [, copy, line] = /in your copy (\S+), where it begins at line (\d+)\./.exec(commands[1]!)!;
-  const listLines = (text: string): readonly string[] => text.split("\n").slice(Number(line) - 2, Number(line));
+  // A copy is named after its file, and the solution is not.
+  const listLines = (text: string): readonly string[] =>
+    text
+      .replaceAll(/\bname: ".*?"/g, "name")
+      .split("\n")
+      .slice(Number(line) - 2, Number(line));
   const [before, after] = [listLines(readFileSync(join(directory, copy!), "utf8")), listLines(solution)];
   expect(after[0], check).toBe(before[0]);
   expect(after[1], check).not.toBe(before[1]);

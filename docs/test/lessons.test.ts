@@ -7,6 +7,7 @@ import { addReason } from "../../model/catalogue/reasons.ts";
 import { explore } from "../../model/checker/index.ts";
 import { writePage } from "../../model/output/pages/page.ts";
 import { restsOn } from "../../model/output/pages/reason.ts";
+import { nameSecondPage } from "../../model/output/pages/second-page.ts";
 import { openCounterexamples } from "../generator/invariants/counterexamples.ts";
 import { lessons } from "../generator/invariants/lessons/index.ts";
 import type { Lesson } from "../generator/invariants/lessons/lesson.ts";
@@ -20,7 +21,8 @@ describe.each([...new Set(rows.map(({ algorithm }) => algorithm)), "fencing", "v
   const ids = [page, ...rows.filter(({ id, algorithm }) => algorithm === page && id !== page).map(({ id }) => id)];
 
   test("shows a change for each promised claim, and tells each run in two or three sentences", async () => {
-    const text = writePage(await getSubject()).get(`${page}.md`)!;
+    const files = writePage(await getSubject());
+    const text = [page, nameSecondPage(page)].map((name) => files.get(`${name}.md`)!).join("\n");
     const unfinished = text
       .split(/^###? /m)
       .filter(

@@ -52,7 +52,7 @@ async function findRecovery(id: string): Promise<Explained> {
 test("Recovery speaks of epochs only if the algorithm has them", async () => {
   const { claim, premises, evidence } = await findRecovery("bully");
   expect([claim.words, premises, evidence].join()).not.toMatch(/epoch|\bterms?\b|half/);
-  expect((await findRecovery("raft")).claim.words).toContain("your data accepts its epoch");
+  expect((await findRecovery("raft")).claim.words).toContain("your data accepts its term");
 });
 
 test("Recovery says which answers hold for all terms, and which only for a shorter fault", async () => {
