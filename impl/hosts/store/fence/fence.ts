@@ -45,6 +45,10 @@ export interface Fence<Client> {
    * all of the transaction's statements into `work`, and let an error roll the whole transaction back. With
    * `readOnlyPool`, this call makes the transaction writable.
    *
+   * @remarks
+   * In Galera and Group Replication, all connections of all processes must lead to one node, and this call warns of
+   * that. `transaction` has no such condition.
+   *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction, or if that

@@ -1,5 +1,5 @@
 /**
- * What a fence needs in Galera and in Group Replication, where several nodes can accept writes.
+ * What `fence.transaction` needs in Galera and in Group Replication, where several nodes can accept writes.
  *
  * A node applies the writes of the others late, and its locks hold only on that node. So an old leader can still lock
  * the fence's row and read its own epoch there, after a later leader has raised the fence on another node. The nodes
@@ -22,12 +22,15 @@
  * - If the transaction is certified first, the raise fails until node B has applied it. So the new leader reads it.
  *
  * `fence.transaction` commits the registration before the work, and repeats it after a conflict. `protect` cannot
- * commit, so there the first transaction of a connection keeps its lane.
+ * commit, and would keep a lane during all its work. So it takes no part in this, and is safe only on one node. It counts
+ * itself as on a single server, in a row without the number of a node, and so never changes a registered row.
  *
  * The column `connection_id` tells the rows apart. Each node numbers its connections by itself, so the row of a
  * connection has the node's number in its high 32 bits. The lanes have numbers above those of all nodes.
  */
 import { randomInt } from "node:crypto";
+import { HostError } from "../../portable/error.ts";
+import { warn } from "../../warnings.ts";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { errors } from "./mysql-errors.ts";
 import { findMarked, mark, type Run, selectMarked } from "./row.ts";
@@ -77,9 +80,17 @@ export async function isInCluster(run: Run): Promise<boolean> {
   return false;
 }
 
+/** The fence cannot see which nodes the other processes use, so every user of `protect` in a cluster gets this. */
+export function warnOfProtectInCluster(): void {
+  const cause =
+    "fence.protect runs on a node of Galera or Group Replication, where it stops an old leader only if all connections of all processes lead to one node";
+  const remedy = "Send them all to one node, or use fence.transaction, which is safe on several nodes.";
+  warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
+}
+
 /**
  * The number for `kill` of the connection that a row belongs to; `null` for a row of another node, a lane, and the
- * fence's own row. On a single server, and in version 0.5.0, a row has no number of a node.
+ * fence's own row. On a single server, under `protect`, and in version 0.5.0, a row has no number of a node.
  *
  * @param ownNode - the value of {@link nodeBits}
  */
@@ -89,11 +100,15 @@ export function findLocalConnection(id: string, ownNode: string): bigint | null 
   return connection !== 0n && (node === 0n || node === BigInt(ownNode)) ? connection : null;
 }
 
+/** Whether a row takes part in the three steps. `protect` and version 0.5.0 write rows without the number of a node. */
+export function hasNodeNumber(id: string): boolean {
+  return BigInt(id) >> 32n !== 0n;
+}
+
 /** Whether a raise to this epoch has taken all three steps. @param rows - of one read, by their `connection_id` */
 export function isRaisedInCluster(rows: ReadonlyMap<string, { readonly epoch: number }>, epoch: number): boolean {
   const hasLanes = fixedRows.every((id) => (rows.get(id)?.epoch ?? unregistered) >= epoch);
-  // Version 0.5.0 writes rows without the number of a node.
-  const registered = [...rows].filter(([id, row]) => BigInt(id) >> 32n !== 0n && row.epoch !== unregistered);
+  const registered = [...rows].filter(([id, row]) => hasNodeNumber(id) && row.epoch !== unregistered);
   return hasLanes && registered.every(([, row]) => row.epoch >= epoch);
 }
 
@@ -103,8 +118,14 @@ export function isRaisedInCluster(rows: ReadonlyMap<string, { readonly epoch: nu
  */
 let nextLane = randomInt(lanes.length);
 
+/** What the table has for one connection. */
+export interface Entry {
+  readonly epoch: number;
+  readonly transactions: string;
+}
+
 /**
- * The statements of a transaction in a cluster. All its reads lock, since a plain read would fix the snapshot of the
+ * The statements of `fence.transaction` in a cluster. All its reads lock, since a plain read would fix the snapshot of the
  * work earlier than a single server does.
  */
 export class ClusterRows {
@@ -122,9 +143,26 @@ export class ClusterRows {
     await run(this.#write([ownRow], unregistered));
   }
 
-  async isRegistered(run: Run, epoch: number): Promise<boolean> {
-    const [stored] = await this.#lockFirst(run, "epoch", [ownRow], "lock in share mode");
-    return stored === `${epoch}`;
+  /** The row of this connection, as this transaction sees it. The connection has registered for the epoch in it. */
+  async readOwnRow(run: Run): Promise<Entry | undefined> {
+    const [epoch, transactions] = await this.#lockRow(run, ownRow, "lock in share mode");
+    return transactions === undefined ? undefined : { epoch: Number(epoch), transactions };
+  }
+
+  /**
+   * Throws unless the transaction still has its write to the row of its connection.
+   *
+   * @remarks
+   * A node aborts a transaction whose locks are in the way of another node's write. If the next statement is `savepoint`,
+   * MySQL 9.6 undoes the writes on this node, and reports no error. The commit would still send them to the other nodes.
+   *
+   * @param written - the row after that write
+   */
+  async checkNotAborted(run: Run, written: Entry | undefined): Promise<void> {
+    const now = await this.readOwnRow(run);
+    if (now !== undefined && now.transactions === written?.transactions) return;
+    const cause = "fence.transaction: the cluster has aborted the transaction because of a write on another node";
+    throw new HostError("transaction", `${cause}\nNothing is committed. Try again.`);
   }
 
   /** The transaction must have locked the fence's own row, and found this epoch there. */
@@ -135,25 +173,29 @@ export class ClusterRows {
 
   /** Waits for the first lane that becomes free on this node. The server frees it when the commit has ended. */
   async #takeLane(run: Run): Promise<string> {
-    const preferred = lanes.slice(nextLane);
+    const candidates = [...lanes.slice(nextLane), ...lanes.slice(0, nextLane)];
     nextLane = (nextLane + 1) % lanes.length;
-    // Older servers ignore both comments, and wait for the preferred lane.
+    // Older servers ignore both comments, and wait for the first candidate.
     const skipping = "for update /*!80001 skip locked */ /*M!100600 skip locked */";
-    for (let candidates: readonly string[] = preferred; ; candidates = lanes) {
-      const [lane] = await this.#lockFirst(run, "connection_id", candidates, skipping);
-      if (lane !== undefined) return lane;
-      const [end] = await this.#lockFirst(run, "epoch", [`${endOfLanes}`], "lock in share mode");
+    for (;;) {
+      for (const lane of candidates) {
+        const found = await this.#lockRow(run, lane, skipping);
+        if (found.length > 0) return lane;
+      }
+      const end = await this.#lockRow(run, `${endOfLanes}`, "lock in share mode");
       // Somebody has deleted the lanes. The cluster certifies an insert just as well.
-      if (end === undefined) return preferred[0]!;
-      if (candidates === lanes) await pause(repeatMs);
+      if (end.length === 0) return candidates[0]!;
+      await pause(repeatMs);
     }
   }
 
-  /** Locks the first of these rows that exists, and returns a list with its value in the column. */
-  async #lockFirst(run: Run, column: string, ids: readonly string[], lock: string): Promise<readonly string[]> {
-    const where = `name = ${this.#name} and connection_id in (${ids.join(", ")})`;
-    const rows = `${this.#table} force index (primary) where ${where} order by connection_id limit 1`;
-    return findMarked(await run(`select concat('${mark}', ${column}) from ${rows} ${lock}`)).flat();
+  /**
+   * Locks one row, and returns its epoch and its count, or an empty list. The statement has the full key. For a list or
+   * a range of keys, the server may choose to scan, and then locks the fence's own row and the rows of other fences.
+   */
+  async #lockRow(run: Run, id: string, lock: string): Promise<readonly string[]> {
+    const row = `${this.#table} where name = ${this.#name} and connection_id = ${id}`;
+    return findMarked(await run(`select concat('${mark}', epoch, ' ', transactions) from ${row} ${lock}`)).flat();
   }
 
   /** The statement changes each row, since the cluster would not certify a row that stays the same. */

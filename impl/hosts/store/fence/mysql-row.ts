@@ -5,17 +5,20 @@
  * the number of its connection. Where the uncommitted count differs from the committed one, a transaction is open. The
  * fence's own row has the connection 0.
  *
- * A cluster does not share locks between its nodes. `mysql-cluster.ts` explains what is added there.
+ * A cluster does not share locks between its nodes. `mysql-cluster.ts` explains what `fence.transaction` adds there.
  */
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
 import {
   ClusterRows,
+  type Entry,
   findLocalConnection,
   fixedRows,
+  hasNodeNumber,
   isInCluster,
   isRaisedInCluster,
   nodeBits,
+  warnOfProtectInCluster,
 } from "./mysql-cluster.ts";
 import { errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
 import {
@@ -50,12 +53,6 @@ export interface Access {
   readonly lend: Lend;
   /** Gets the value of `read_only` on a connection, and throws if that leads to the old primary. */
   checkPrimary(readOnly: string): Promise<void>;
-}
-
-/** What the table has for one connection. */
-interface Entry {
-  readonly epoch: number;
-  readonly transactions: string;
 }
 
 /**
@@ -174,8 +171,9 @@ class MysqlRow implements FenceRow {
         if (!(await runUnlessLocked(write, statement))) return "blocked";
       }
       // In a cluster, this is the third step of the raise. A single server can leave the rows to the next leader.
-      const rows = this.#cluster === null ? committed : await this.#readEntries(run);
-      const isForgotten = await this.#forgetConnections(write, [...rows.keys()], epoch);
+      // So can a cluster with the rows that `protect` has added since the first read.
+      const latest = this.#cluster === null ? [] : [...(await this.#readEntries(run)).keys()].filter(hasNodeNumber);
+      const isForgotten = await this.#forgetConnections(write, [...new Set([...committed.keys(), ...latest])], epoch);
       if (this.#cluster !== null && !isForgotten) return "blocked";
       return (await this.#readEntries(run)).get("0")?.epoch ?? "blocked";
     });
@@ -210,20 +208,30 @@ class MysqlRow implements FenceRow {
     while (savepoints.has(number)) number += 1;
     savepoints.add(number);
     const forget = (): void => void savepoints.delete(number);
-    const lock = (): Promise<RowLock> => this.#lock(run, epoch, `savepoint interregnum_fence_${number}`);
+    const savepoint = `savepoint interregnum_fence_${number}`;
     try {
-      const held = await (this.#cluster === null ? lock() : lockRegistered(this.#cluster, lock, run, epoch, begin));
-      return { ...held, forget };
+      return { ...(await this.#countAndLock(run, epoch, savepoint, begin)), forget };
     } catch (error) {
       forget();
       throw error;
     }
   }
 
+  /** Only a transaction of the fence's own, which has `begin`, can register in a cluster. */
+  #countAndLock(run: Run, epoch: number, savepoint: string, begin?: Begin): Promise<RowLock> {
+    const cluster = this.#cluster;
+    if (cluster !== null && begin !== undefined) {
+      const lock = (): Promise<RowLock> => this.#lock(run, savepoint, () => cluster.countTransaction(run));
+      return lockRegistered(cluster, lock, run, epoch, begin);
+    }
+    if (cluster !== null) warnOfProtectInCluster();
+    return this.#lock(run, savepoint, () => this.#countTransaction(run, epoch));
+  }
+
   /** A savepoint ends with its transaction, also after a deadlock or an implicit commit. */
-  async #lock(run: Run, epoch: number, savepoint: string): Promise<RowLock> {
+  async #lock(run: Run, savepoint: string, countTransaction: () => Promise<void>): Promise<RowLock> {
     await run(savepoint);
-    await (this.#cluster === null ? this.#countTransaction(run, epoch) : this.#cluster.countTransaction(run));
+    await countTransaction();
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
     await this.#access.checkPrimary(readOnly!);
@@ -269,29 +277,44 @@ class MysqlRow implements FenceRow {
 }
 
 /**
- * Takes the lock in a cluster, and registers the connection if it must. With `begin`, the registration is committed by
- * itself, so that the work holds no lane and cannot lose a conflict over one.
+ * Takes the lock in a cluster, and registers the connection if it must. The registration is committed by itself, so
+ * that the work holds no lane and cannot lose a conflict over one.
  */
 async function lockRegistered(
   cluster: ClusterRows,
   lock: () => Promise<RowLock>,
   run: Run,
   epoch: number,
-  begin?: Begin,
+  begin: Begin,
 ): Promise<RowLock> {
+  async function lockAndRegister(mayCommit: boolean): Promise<RowLock> {
+    const held = await lock();
+    // An old leader that knows of the later epoch must not disturb the lanes of its successor.
+    if (held.epoch !== epoch) return held;
+    const own = await cluster.readOwnRow(run);
+    if (own?.epoch === epoch) return withAbortCheck(held, own);
+    await cluster.register(run, epoch);
+    if (!mayCommit) return withAbortCheck(held, await cluster.readOwnRow(run));
+    await run("commit and no chain no release");
+    await begin();
+    // A proxy may have chosen another connection. That one then keeps its lane.
+    return lockAndRegister(false);
+  }
+
+  function withAbortCheck(held: RowLock, written: Entry | undefined): RowLock {
+    async function isHeld(when: "first" | "last"): Promise<boolean> {
+      if (!(await held.isHeld(when))) return false;
+      await cluster.checkNotAborted(run, written);
+      return true;
+    }
+    return { ...held, isHeld };
+  }
+
   for (let conflicts = 0; ; conflicts++) {
     try {
-      const held = await lock();
-      // An old leader that knows of the later epoch must not disturb the lanes of its successor.
-      if (held.epoch !== epoch || (await cluster.isRegistered(run, epoch))) return held;
-      await cluster.register(run, epoch);
-      if (begin === undefined) return held;
-      await run("commit and no chain no release");
-      await begin();
-      // A proxy may have chosen another connection. That one then keeps its lane.
-      return await lockRegistered(cluster, lock, run, epoch);
+      return await lockAndRegister(true);
     } catch (error) {
-      if (begin === undefined || !isConflict(error) || conflicts === mostConflicts) throw error;
+      if (!isConflict(error) || conflicts === mostConflicts) throw error;
       await run(rollback);
       await pause(patienceMs);
       await begin();

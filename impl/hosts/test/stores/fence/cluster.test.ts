@@ -1,14 +1,17 @@
 // @module-tag long
 /** The old leader and the new one use different nodes of a cluster, as they can behind a load balancer. */
 import { connect } from "node:net";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Fence, type Isolation, raiseFence } from "../../../store/index.ts";
+import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { hasGalera, startGalera, startGroup } from "../servers/mysql-clusters.ts";
 import type { Server } from "../servers/servers.ts";
 import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2, type Settings } from "./pools.ts";
 import { createLatch, findCode, isPassedOver, protect, servers, setUp } from "./set-up.ts";
+
+vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
 const driver = mysql2("mysql2/promise");
 const { ask } = driver;
@@ -58,82 +61,75 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     return rows[0]?.["epoch"];
   }
 
-  /** The two ways to run a fenced transaction. */
-  const ways = {
-    transaction: (_pool: Client, fence: Fence<Client>, work: (client: Client) => unknown) => fence.transaction(work),
-    protect,
-  };
-
   /** A pool whose connections lead to the nodes in turn. */
   function spreadOverNodes(size: number): Settings {
     let opened = 0;
     return { size, more: { stream: () => connect(nodes[opened++ % nodes.length]!.port, "127.0.0.1") } };
   }
 
-  describe.each(Object.entries(ways))("through %s,", (_way, transact) => {
-    test.each([false, true])(
-      "an old leader commits nothing on a node that has not applied the later epoch yet (it has worked: %s)",
-      async (hasWorked) => {
-        const { pool, far, name, old, write, causeLag, readTotals } = await lead();
-        if (hasWorked) await transact(pool, old, () => {});
-        await causeLag();
-        await raiseFence(far, name, { epoch: 2 });
-        expect(refusals).toContain(await findCode(transact(pool, old, (client) => write(client, 100))));
-        expect(await readTotals()).toEqual([0, 0]);
-      },
-    );
+  test.each([false, true])(
+    "an old leader commits nothing on a node that has not applied the later epoch yet (it has worked: %s)",
+    async (hasWorked) => {
+      const { far, name, old, write, causeLag, readTotals } = await lead();
+      if (hasWorked) await old.transaction(() => {});
+      await causeLag();
+      await raiseFence(far, name, { epoch: 2 });
+      expect(refusals).toContain(await findCode(old.transaction((client) => write(client, 100))));
+      expect(await readTotals()).toEqual([0, 0]);
+    },
+  );
 
-    test.each([false, true])(
-      "a new leader on a node that lags reads all that the old leader has committed (it has worked: %s)",
-      async (hasWorked) => {
-        const { pool, far, name, read, add, causeLag } = await lead();
-        const old = await raiseFence(far, name, { epoch: 2 });
-        if (hasWorked) await transact(far, old, () => {});
-        await causeLag();
-        await transact(far, old, add);
-        await raiseFence(pool, name, { epoch: 3 });
-        expect(await read(pool)).toBe(1);
-      },
-    );
+  test.each([false, true])(
+    "a new leader on a node that lags reads all that the old leader has committed (it has worked: %s)",
+    async (hasWorked) => {
+      const { pool, far, name, read, add, causeLag } = await lead();
+      const old = await raiseFence(far, name, { epoch: 2 });
+      if (hasWorked) await old.transaction(() => {});
+      await causeLag();
+      await old.transaction(add);
+      await raiseFence(pool, name, { epoch: 3 });
+      expect(await read(pool)).toBe(1);
+    },
+  );
 
-    test("no transaction waits for a long one of the same leader", async () => {
-      const { open, name } = await lead();
-      const pool = await open({ size: 70 });
-      const fence = await raiseFence(pool, name, { epoch: 1 });
-      const [begun, done] = [createLatch(), createLatch()];
-      const long = transact(pool, fence, () => {
-        begun.open();
-        return done.opened;
-      });
-      await begun.opened;
-      await Promise.all(Array.from({ length: 69 }, () => transact(pool, fence, () => {})));
-      done.open();
-      await long;
+  test("no transaction waits for a long one of the same leader", async () => {
+    const { open, name } = await lead();
+    const pool = await open({ size: 70 });
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const [begun, done] = [createLatch(), createLatch()];
+    const long = fence.transaction(() => {
+      begun.open();
+      return done.opened;
     });
+    await begun.opened;
+    await Promise.all(Array.from({ length: 69 }, () => fence.transaction(() => {})));
+    done.open();
+    await long;
+  });
 
-    test("the transactions of one leader on both nodes do not abort each other", async () => {
-      const { open, name } = await lead();
-      // Only 32 connections can have their first transaction of `protect` at once.
-      const size = transact === protect ? 16 : 48;
-      const both = await open(spreadOverNodes(size));
-      // A node that has not applied the whole raise yet would repeat it.
-      for (const { port } of nodes) {
-        const rows = () => askMysql(port, "select 1 from interregnum_fences where name = ?", name);
-        await eventually(async () => expect(await rows()).toHaveLength(34));
+  test("the transactions of one leader on both nodes do not abort each other", async () => {
+    const { open, name } = await lead();
+    const size = 48;
+    const both = await open(spreadOverNodes(size));
+    // A node that has not applied the whole raise yet would repeat it.
+    for (const { port } of nodes) {
+      const rows = () => askMysql(port, "select 1 from interregnum_fences where name = ?", name);
+      await eventually(async () => expect(await rows()).toHaveLength(34));
+    }
+    async function work(): Promise<void> {
+      for (let round = 0; round < 5; round++) {
+        const fence = await raiseFence(both, name, { epoch: 1 });
+        await fence.transaction(() => {});
       }
-      async function work(): Promise<void> {
-        for (let round = 0; round < 5; round++)
-          await transact(both, await raiseFence(both, name, { epoch: 1 }), () => {});
-      }
-      await Promise.all(Array.from({ length: size }, work));
-    });
+    }
+    await Promise.all(Array.from({ length: size }, work));
+  });
 
-    test("a leader works on after somebody has deleted all rows but the fence's own", async () => {
-      const { pool, name, old, read, add } = await lead();
-      await ask(pool, `delete from interregnum_fences where name = '${name}' and connection_id > 0`);
-      await transact(pool, old, add);
-      expect(await read()).toBe(1);
-    });
+  test("a leader works on after somebody has deleted all rows but the fence's own", async () => {
+    const { pool, name, old, read, add } = await lead();
+    await ask(pool, `delete from interregnum_fences where name = '${name}' and connection_id > 0`);
+    await old.transaction(add);
+    expect(await read()).toBe(1);
   });
 
   test("a leader can have more transactions open than there are lanes", async () => {
@@ -145,8 +141,36 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     expect(new Set(await Promise.all(outcomes))).toEqual(new Set(["done"]));
   });
 
-  test("protect finds the one lane that other processes have left free, and holds up no new fence", async () => {
-    const { pool, name, old, read, add } = await lead();
+  /** Runs a transaction, and calls `meanwhile` while its registration has a lane and is not committed yet. */
+  async function holdRegistration(pool: Client, fence: Fence<Client>, meanwhile: () => Promise<void>): Promise<void> {
+    const lent = await Object(pool).getConnection();
+    const query = lent.query.bind(lent);
+    const held = vi.fn(meanwhile);
+    lent.query = async (statement: string) => {
+      if (statement.startsWith("commit and")) await held();
+      return query(statement);
+    };
+    vi.spyOn(Object(pool), "getConnection").mockResolvedValueOnce(lent);
+    await fence.transaction(() => {});
+    expect(held).toHaveBeenCalledOnce();
+  }
+
+  test("a registration holds up neither its own fence nor another one, whichever lane it takes", async () => {
+    const { pool, name } = await lead();
+    // The server would scan a table that is as small as this one.
+    const options = { table: `${name}_fences` };
+    for (let epoch = 1; epoch <= 32; epoch++) {
+      const other = await raiseFence(pool, "a", { epoch }, options);
+      const fence = await raiseFence(pool, "b", { epoch }, options);
+      // Three registrations in each round let the first one begin at each of the 32 lanes.
+      await holdRegistration(pool, fence, async () => {
+        await Promise.all([other, fence].map((each) => each.transaction(() => {})));
+      });
+    }
+  });
+
+  test("a registration finds the one lane that other processes have left free, and holds up no new fence", async () => {
+    const { pool, name, old } = await lead();
     const rows = await ask(
       pool,
       `select concat(connection_id) as id from interregnum_fences where name = '${name}' order by connection_id`,
@@ -157,8 +181,9 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     for (const { id } of rows.slice(2, -1)) {
       await ask(others, `select 1 from interregnum_fences where name = '${name}' and connection_id = ${id} for update`);
     }
-    await protect(pool, old, (client) => raiseFence(pool, `${name}!`, { epoch: 1 }).then(() => add(client)));
-    expect(await read()).toBe(1);
+    await holdRegistration(pool, old, async () => {
+      await raiseFence(pool, `${name}!`, { epoch: 1 });
+    });
   });
 
   test("raiseFence completes a raise that has not deleted the rows of the old leader", async () => {
@@ -182,16 +207,61 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     expect(await readTotals()).toEqual([0, 0]);
   });
 
-  test("so is a transaction of its own under protect", async () => {
-    const { pool, far, name, old, write, causeLag, readTotals } = await lead();
-    const client = await Object(pool).getConnection();
-    onTestFinished(() => client.destroy());
-    const run = (statement: string) => ask(client, statement);
-    await run("begin");
-    await old.protect(run, () => write(client, 100));
+  test("so is one whose work sets a savepoint after its node has applied the raise", async () => {
+    const { pool, far, name, old, write, readTotals } = await lead();
+    const outcome = old.transaction(async (client) => {
+      await write(client, 100);
+      // After only the first step of a raise, the cluster would still certify this transaction.
+      await ask(far, `update interregnum_fences set epoch = 2 where name = '${name}' and connection_id = 0`);
+      await eventually(async () => expect(await readEpoch(pool, name)).toBe(2));
+      await ask(client, "savepoint mine");
+    });
+    expect(await findCode(outcome)).toBe("fenced");
+    expect(await readTotals()).toEqual([0, 0]);
+  });
+
+  test("protect warns that it needs one node, and fence.transaction does not warn", async () => {
+    const { pool, old, read, add } = await lead();
+    vi.mocked(warn).mockClear();
+    await old.transaction(add);
+    expect(warn).not.toHaveBeenCalled();
+    await protect(pool, old, add);
+    expect(vi.mocked(warn).mock.calls.map(([, { message }]) => message)).toEqual([
+      expect.stringMatching(/^fence\.protect .* one node\n.*fence\.transaction/),
+    ]);
+    expect(await read()).toBe(2);
+  });
+
+  test("protect writes no lane, and only a row without the number of a node", async () => {
+    const { pool, name, old } = await lead();
+    const where = `name = '${name}' and connection_id >> 32 > 0`;
+    const readRows = () => ask(pool, `select * from interregnum_fences where ${where}`);
+    const before = await readRows();
+    await protect(pool, old, () => {});
+    expect(await readRows()).toEqual(before);
+  });
+
+  test.each(
+    [["protect"], ["transaction", "protect"], ["protect", "transaction", "protect"]].map((calls) => ({ calls })),
+  )("after $calls on one connection, a node that lags refuses its fence.transaction", async ({ calls }) => {
+    const { open, far, name, write, causeLag, readTotals } = await lead();
+    const single = await open({ size: 1 });
+    const old = await raiseFence(single, name, { epoch: 1 });
+    for (const call of calls) await (call === "protect" ? protect(single, old, () => {}) : old.transaction(() => {}));
     await causeLag();
     await raiseFence(far, name, { epoch: 2 });
-    await expect(run("commit")).rejects.toThrow();
+    expect(refusals).toContain(await findCode(old.transaction((client) => write(client, 100))));
+    expect(await readTotals()).toEqual([0, 0]);
+  });
+
+  test("a new leader ends a paused protect on its own node", async () => {
+    const { pool, name, old, write, readTotals } = await lead();
+    await old.transaction(() => {});
+    const outcome = protect(pool, old, async (client) => {
+      await write(client, 100);
+      await raiseFence(pool, name, { epoch: 2 });
+    });
+    await expect(outcome).rejects.toThrow();
     expect(await readTotals()).toEqual([0, 0]);
   });
 
