@@ -227,7 +227,9 @@ describe("A process that returns from a partition with a higher term, and is ign
     const [highest, ...others] = processes.map(({ leadership }) => leadership).sort((a, b) => b.epoch! - a.epoch!);
     expect([cut, highest!.leader, others.some(({ leader }) => leader === null)]).toEqual([null, null, false]);
     expect((await readCells(ask("lead")))[2]!.answer).toBe("may loop");
-    expect(await readPage(ask("lead"))).toMatch(/\| partition \| may loop \|.*\*\*Where it may loop\.\*\*/s);
+    expect(await readPage(ask("lead"))).toMatch(
+      /Undecided under partition\. Suspected livelock under partition\..*\*\*Where it may loop\.\*\*.*\| partition \| may loop \|/s,
+    );
   });
 
   test("fails the table of the correct protocol, unless 0.4.0 has written that", { tags: "gate" }, async () => {

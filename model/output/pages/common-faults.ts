@@ -146,6 +146,7 @@ function describeRecovery(answer: Answer, { name, scenario }: Explored, { epoch 
   if (answer.word === "stuck") return `${later}, there may never be exactly one leader again.`;
   if (answer.word === "refused")
     return `${later}, the only leader may have an old epoch, so a fence refuses all writes.`;
+  if (answer.word === "may loop") return "Recovery is undecided, but a long run suggests a livelock.";
   if (answer.word !== "recovers") return "Recovery is undecided.";
   // A new cluster has no high epoch to lose.
   const mayForget = epoch !== undefined && scenario.amnesia > 0;

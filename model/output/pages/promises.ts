@@ -86,11 +86,13 @@ function summarizeEvidence({ claim, proof }: Explained, { explored, election }: 
     ...(whole > 0 ? [`${reach} ${place(whole)}`] : []),
     ...(bounded > 0 ? [`within bounds ${whole > 0 ? `in ${bounded}` : place(bounded)}`] : []),
   ];
+  const looping = promised.filter(({ finding }) => finding.outlook === "may loop").map((one) => one.explored.name);
   const isPartlyProved = proof !== undefined && unproved.length < cells.length;
   const sentences = [
     ...(isPartlyProved ? [`[Proved](#proof), except ${locate(unproved.map((one) => one.explored.name))}.`] : []),
     ...(checks.length === 0 ? [] : [`Checked ${checks.join(", ")}.`]),
     ...(undecided.length === 0 ? [] : [`Undecided ${locate(undecided)}.`]),
+    ...(looping.length === 0 ? [] : [`${recoveryFailures["may loop"]} ${locate(looping)}.`]),
   ];
   return sentences.length === 0 ? "Not tested within its assumptions." : sentences.join(" ");
 }
