@@ -23,6 +23,7 @@ import {
 import { errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
 import {
   type Begin,
+  type Check,
   describeMissingTable,
   describeWritable,
   type FenceRow,
@@ -220,28 +221,35 @@ class MysqlRow implements FenceRow {
   /** Only a transaction of the fence's own, which has `begin`, can register in a cluster. */
   #countAndLock(run: Run, epoch: number, savepoint: string, begin?: Begin): Promise<RowLock> {
     const cluster = this.#cluster;
+    const checks: readonly Check[] = begin === undefined ? ["last", "first"] : ["last"];
     if (cluster !== null && begin !== undefined) {
-      const lock = (): Promise<RowLock> => this.#lock(run, savepoint, () => cluster.countTransaction(run));
+      const lock = (): Promise<RowLock> => this.#lock(run, savepoint, checks, () => cluster.countTransaction(run));
       return lockRegistered(cluster, lock, run, epoch, begin);
     }
     if (cluster !== null) warnOfProtectInCluster();
-    return this.#lock(run, savepoint, () => this.#countTransaction(run, epoch));
+    return this.#lock(run, savepoint, checks, () => this.#countTransaction(run, epoch));
   }
 
-  /** A savepoint ends with its transaction, also after a deadlock or an implicit commit. */
-  async #lock(run: Run, savepoint: string, countTransaction: () => Promise<void>): Promise<RowLock> {
-    await run(savepoint);
+  /**
+   * Each check releases a savepoint of its own. A savepoint ends with its transaction, also after a deadlock or an
+   * implicit commit. All are set before the first lock: in Group Replication, a later `savepoint` can hide an abort.
+   *
+   * @param checks - in the reverse order of their use, since a release also drops all later savepoints
+   */
+  async #lock(
+    run: Run,
+    savepoint: string,
+    checks: readonly Check[],
+    countTransaction: () => Promise<void>,
+  ): Promise<RowLock> {
+    for (const check of checks) await run(`${savepoint}_${check}`);
     await countTransaction();
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
     await this.#access.checkPrimary(readOnly!);
     return {
       epoch: stored ? Number(stored) : null,
-      async isHeld(when) {
-        const isHeld = await runUnless(errors.noSavepoint, run, `release ${savepoint}`);
-        if (isHeld && when === "first") await run(savepoint);
-        return isHeld;
-      },
+      isHeld: (check) => runUnless(errors.noSavepoint, run, `release ${savepoint}_${check}`),
       wasRolledBack: async (error) => isRefusedCommit(error),
     };
   }
@@ -302,8 +310,8 @@ async function lockRegistered(
   }
 
   function withAbortCheck(held: RowLock, written: Entry | undefined): RowLock {
-    async function isHeld(when: "first" | "last"): Promise<boolean> {
-      if (!(await held.isHeld(when))) return false;
+    async function isHeld(check: Check): Promise<boolean> {
+      if (!(await held.isHeld(check))) return false;
       await cluster.checkNotAborted(run, written);
       return true;
     }

@@ -37,12 +37,15 @@ export interface FenceRow {
   readonly privilege: string;
 }
 
+/** The check before the work, which only a transaction of the user's needs, or the one after it. Each is made once. */
+export type Check = "first" | "last";
+
 /** The lock of one transaction on the row. */
 export interface RowLock {
   /** The epoch in the row; `null` if there is no row. */
   readonly epoch: number | null;
-  /** Whether statements still go into the transaction that has the lock. @param when - `last` allows no further call */
-  isHeld(when: "first" | "last"): Promise<boolean>;
+  /** Whether statements still go into the transaction that has the lock. */
+  isHeld(check: Check): Promise<boolean>;
   /** Whether it is certain that the transaction was rolled back, after its commit has failed with this error. */
   wasRolledBack(error: unknown): Promise<boolean>;
   /** Whether the server is working on a statement of this transaction. @param ask - uses another connection */

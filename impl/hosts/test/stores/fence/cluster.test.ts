@@ -220,6 +220,55 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     expect(await readTotals()).toEqual([0, 0]);
   });
 
+  test("so is a transaction of protect, after whichever of its statements the node applies the raise", async () => {
+    let isRaised = true;
+    let position = 0;
+    while (isRaised) {
+      const { pool, far, name, old, write, readTotals } = await lead();
+      position += 1;
+      isRaised = false;
+      let statements = 0;
+      const afterEach = async (): Promise<void> => {
+        statements += 1;
+        if (statements !== position) return;
+        isRaised = true;
+        await ask(far, `update interregnum_fences set epoch = 2 where name = '${name}' and connection_id = 0`);
+        await eventually(async () => expect(await readEpoch(pool, name)).toBe(2));
+      };
+      const outcome = await findCode(protect(pool, old, (client) => write(client, 100), afterEach));
+      if (!isRaised) break;
+      expect([position, outcome]).not.toEqual([position, "done"]);
+      expect(await readTotals()).toEqual([0, 0]);
+    }
+    expect(position).toBeGreaterThan(4);
+  });
+
+  test("a raise does not wait for the row of a protect that has begun after its first read", async () => {
+    const { open, pool, name, old } = await lead();
+    await old.transaction(() => {});
+    const late = await Object(await open({ size: 1 })).getConnection();
+    onTestFinished(() => late.destroy());
+    const write = `insert into interregnum_fences values ('${name}', connection_id(), 1, 1) on duplicate key update transactions = 2`;
+    const lent = await Object(pool).getConnection();
+    onTestFinished(() => lent.destroy());
+    const query = lent.query.bind(lent);
+    const beginLate = vi.fn(async () => {
+      for (const statement of [write, "begin", write]) await ask(late, statement);
+    });
+    const deletions: unknown[] = [];
+    lent.query = async (statement: string) => {
+      const answer = query(statement);
+      if (statement.startsWith("delete")) deletions.push(await findCode(answer));
+      if (statement.endsWith("transactions = transactions + 1")) await answer.then(beginLate);
+      return answer;
+    };
+    vi.spyOn(Object(pool), "getConnection").mockResolvedValue(lent);
+    vi.spyOn(lent, "release").mockImplementation(() => {});
+    await raiseFence(pool, name, { epoch: 2 });
+    expect(beginLate).toHaveBeenCalledOnce();
+    expect(deletions).toEqual(["done"]);
+  });
+
   test("protect warns that it needs one node, and fence.transaction does not warn", async () => {
     const { pool, old, read, add } = await lead();
     vi.mocked(warn).mockClear();

@@ -65,12 +65,20 @@ export async function setUp(place: Place, driver: Driver) {
 }
 
 /** Runs the work under `protect`, in a transaction of its own on a pool of `mysql2/promise`. */
-export async function protect(pool: Client, fence: Fence<Client>, work: (client: Client) => unknown): Promise<void> {
+export async function protect(
+  pool: Client,
+  fence: Fence<Client>,
+  work: (client: Client) => unknown,
+  afterEachOfFence?: () => Promise<void>,
+): Promise<void> {
   const client = await Object(pool).getConnection();
   const run = (statement: string) => client.query(statement);
   try {
     await run("begin");
-    await fence.protect(run, () => work(client));
+    await fence.protect(
+      (statement) => run(statement).finally(afterEachOfFence),
+      () => work(client),
+    );
     await run("commit");
   } catch (error) {
     await run("rollback");
