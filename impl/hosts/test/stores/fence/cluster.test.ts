@@ -255,18 +255,17 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     const beginLate = vi.fn(async () => {
       for (const statement of [write, "begin", write]) await ask(late, statement);
     });
-    const deletions: unknown[] = [];
     lent.query = async (statement: string) => {
-      const answer = query(statement);
-      if (statement.startsWith("delete")) deletions.push(await findCode(answer));
-      if (statement.endsWith("transactions = transactions + 1")) await answer.then(beginLate);
+      const answer = await query(statement);
+      if (statement.endsWith("transactions = transactions + 1")) await beginLate();
       return answer;
     };
     vi.spyOn(Object(pool), "getConnection").mockResolvedValue(lent);
     vi.spyOn(lent, "release").mockImplementation(() => {});
     await raiseFence(pool, name, { epoch: 2 });
     expect(beginLate).toHaveBeenCalledOnce();
-    expect(deletions).toEqual(["done"]);
+    // A raise that waits ends the connection in its way.
+    expect(await findCode(ask(late, "rollback"))).toBe("done");
   });
 
   test("protect warns that it needs one node, and fence.transaction does not warn", async () => {
