@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import type { Protocol } from "../../spec/protocol.ts";
+import type { Cluster } from "../../spec/vocabulary.ts";
 import { bully } from "./bully/bully.ts";
 import { defineAlgorithm } from "./define.ts";
 
@@ -22,6 +23,31 @@ function define(changes: object): Protocol {
     ...changes,
   });
 }
+
+describe("a parameter of another kind than its default", () => {
+  const defaults = { first: null, list: [1] };
+  const reading = define({ defaults, init: ({ parameters }: Cluster) => Object(parameters).list.includes(1) });
+
+  test.for([
+    [null, "null"],
+    [new Set(), "a Set"],
+    [new Map(), "a Map"],
+  ] as const)("is named if init fails, with the first error as the cause: %o", ([list, kind]) => {
+    const message = expect.stringContaining(`mine: init failed, and parameters.list is ${kind}\n`);
+    expect(() => reading.init({ ...cluster, parameters: { first: null, list } })).toThrow(
+      expect.objectContaining({ name: "RangeError", message, cause: expect.any(TypeError) }),
+    );
+  });
+
+  test("is accepted if init works with it", () => {
+    const parameters = { first: new Set(), list: null };
+    expect(define({ defaults }).init({ ...cluster, parameters })).toEqual(parameters);
+  });
+
+  test("is not blamed for a mistake in another place", () => {
+    expect(() => reading.init({ ...cluster, parameters: { first: null, list: 1 } })).toThrow(TypeError);
+  });
+});
 
 describe("notFilled", () => {
   const protocol = define({

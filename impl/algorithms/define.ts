@@ -43,7 +43,7 @@ export function defineAlgorithm<V extends Vocabulary>(definition: AlgorithmDefin
   function init(cluster: Cluster<V>, durable?: V["Durable"]): V["State"] {
     const mistake = findClusterMistake(cluster, usesList) ?? findMisplaced(cluster, bare.defaults);
     if (mistake !== null) refuse(protocol, mistake);
-    const first = protocol.init(cluster);
+    const first = initFirst(protocol, cluster, bare.defaults);
     if (durable === undefined || durable === null) return first;
     const stored = protocol.durable(first);
     if (isEmpty(durable, stored)) return first;
@@ -52,6 +52,34 @@ export function defineAlgorithm<V extends Vocabulary>(definition: AlgorithmDefin
   }
   const mayHaveTextAsSelf = usesList.every((use) => use === "numbers");
   return { ...protocol, init, ...(mayHaveTextAsSelf && { step: readSenderAsNumber(protocol.step) }) };
+}
+
+/**
+ * The state at a first start. A parameter of the wrong kind is refused only after the reducer has failed, since released
+ * programs run with some of them, such as `priority: null` in a cluster of one process.
+ */
+function initFirst<V extends Vocabulary>(protocol: Protocol<V>, cluster: Cluster<V>, defaults: unknown): V["State"] {
+  try {
+    return protocol.init(cluster);
+  } catch (error) {
+    const mistake = error instanceof TypeError ? findWrongKind(cluster.parameters, defaults) : null;
+    if (mistake === null) throw error;
+    throw new RangeError(`${protocol.name}: ${mistake}`, { cause: error });
+  }
+}
+
+/** Names a parameter that is `null`, a `Set` or a `Map` although its default is not, and the remedy. */
+function findWrongKind(parameters: unknown, defaults: unknown): string | null {
+  for (const [key, usual] of Object.entries(Object(defaults))) {
+    const given: unknown = Object(parameters)[key];
+    const what = `init failed, and parameters.${key} is`;
+    if (given === null && usual !== null) return `${what} null\nLeave it out to get its default.`;
+    if (given instanceof Set && !(usual instanceof Set)) return `${what} a Set\nGive an array, such as [...set].`;
+    if (given instanceof Map && !(usual instanceof Map)) {
+      return `${what} a Map\nGive a plain object, such as Object.fromEntries(map).`;
+    }
+  }
+  return null;
 }
 
 /** Bully works with `self: "1"`. But a host then often passes that text on as the sender, which the reducer would ignore. */

@@ -49,6 +49,23 @@ describe.for(Object.keys(hosts))("%s", (host) => {
     expect(warnings).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
   });
 
+  test.for([
+    [
+      "omni-paxos",
+      { priority: null },
+      "init failed, and parameters.priority is null\nLeave it out to get its default.",
+    ],
+    [
+      "chang-roberts",
+      { initiators: new Set([1]) },
+      "init failed, and parameters.initiators is a Set\nGive an array, such as [...set].",
+    ],
+    ["raft-production", { ...raftProductionModel.parameters, priority: null }, "priority is null: give something like"],
+    ["raft-production", { learners: new Set([1]) }, "learners is a Set: give something like []"],
+  ] as const)("names the parameter with which %s cannot start, case %#", async ([algorithm, parameters, mistake]) => {
+    await expect(listWarnings(host, algorithm, parameters)).rejects.toThrow(`${algorithm}: ${mistake}`);
+  });
+
   test("does not warn of right values", async () => {
     expect(await listWarnings(host, "zookeeper", { log: { 1: { epoch: 1, counter: 2 } } })).toEqual([]);
     expect(await listWarnings(host, "paxos", { backOff: false })).toEqual([]);

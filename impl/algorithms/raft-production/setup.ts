@@ -90,7 +90,8 @@ function kindOf(value: unknown): string {
 }
 
 function told(value: unknown): string {
-  return JSON.stringify(value) ?? "missing";
+  // JSON shows a `Set` as `{}`.
+  return value instanceof Set ? "a Set" : (JSON.stringify(value) ?? "missing");
 }
 
 function refuse(what: string): never {

@@ -281,6 +281,8 @@ export function createMemoryCluster<V extends Vocabulary>(
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };
+  // Our algorithms check their parameters here, and their other functions rely on that.
+  anyAlgorithm.protocol.init(cluster);
   checkCopy(anyAlgorithm, cluster);
   checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
   for (const warning of listParameterWarnings(caller.name, anyAlgorithm.protocol, cluster, chosen))
