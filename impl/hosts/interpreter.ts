@@ -25,9 +25,10 @@ import type { Event } from "../../spec/event.ts";
 import type { Leadership, Protocol } from "../../spec/protocol.ts";
 import { toJson } from "../../spec/values.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
+import type { ByIds, LeadershipWith } from "./ids.ts";
 
 /** The state of the interpreter for one process: plain data. */
-export interface Hosted<V extends Vocabulary = Vocabulary> {
+export interface Hosted<V extends Vocabulary = Vocabulary, Id = ProcessId> {
   /** The number of this boot: an integer, greater than that of any earlier boot of the process. */
   readonly incarnation: number;
   readonly state: V["State"];
@@ -43,9 +44,9 @@ export interface Hosted<V extends Vocabulary = Vocabulary> {
   /** How often timers have been set so far. */
   readonly armings: number;
   /** The latest known incarnation of each other process. */
-  readonly known: Readonly<Record<ProcessId, number>>;
+  readonly known: ByIds<Id, Readonly<Record<ProcessId, number>>, Readonly<Record<string, number>>>;
   /** The leadership that the host was told last. */
-  readonly told: Leadership;
+  readonly told: LeadershipWith<Id>;
 }
 
 /** An input from the host. */
@@ -60,9 +61,9 @@ export interface Written {
 }
 
 /** A message arrives. */
-export interface Arrival<V extends Vocabulary = Vocabulary> {
+export interface Arrival<V extends Vocabulary = Vocabulary, Id = ProcessId> {
   readonly type: "arrival";
-  readonly from: ProcessId;
+  readonly from: Id;
   /** The incarnation of the sender. */
   readonly incarnation: number;
   /** The incarnation of this process that it was sent to; `null` if the sender knew of none. */
@@ -75,9 +76,9 @@ export interface Arrival<V extends Vocabulary = Vocabulary> {
  * connect, and a host that refuses a message reports its own to the sender. Otherwise a process
  * that restarts would receive nothing until it sends a message itself.
  */
-export interface Meeting {
+export interface Meeting<Id = ProcessId> {
   readonly type: "meeting";
-  readonly with: ProcessId;
+  readonly with: Id;
   readonly incarnation: number;
 }
 
@@ -95,13 +96,13 @@ export interface Ask<V extends Vocabulary = Vocabulary> {
 }
 
 /** A command for the host. */
-export type Command<V extends Vocabulary = Vocabulary> =
+export type Command<V extends Vocabulary = Vocabulary, Id = ProcessId> =
   /** Replace the value on the disk by this one, and answer `written`. */
   | { readonly type: "write"; readonly durable: V["Durable"] }
   /** Send a message to this incarnation of its receiver (`null`: to any). */
   | {
       readonly type: "send";
-      readonly to: ProcessId;
+      readonly to: Id;
       readonly incarnation: number | null;
       readonly message: V["Message"];
     }
@@ -113,9 +114,9 @@ export type Command<V extends Vocabulary = Vocabulary> =
   /** Stop a timer. */
   | { readonly type: "disarm"; readonly timer: V["Timer"] }
   /** Report to the user that the leader or its epoch has changed. */
-  | { readonly type: "tell"; readonly before: Leadership; readonly after: Leadership }
+  | { readonly type: "tell"; readonly before: LeadershipWith<Id>; readonly after: LeadershipWith<Id> }
   /** Count a message that was refused. */
-  | { readonly type: "refuse"; readonly from: ProcessId; readonly why: Refusal }
+  | { readonly type: "refuse"; readonly from: Id; readonly why: Refusal }
   /**
    * Log a step of the reducer. A `write` follows if the durable value has changed. `incarnation` is
    * the sender's if a message was received, else `null`.
@@ -134,7 +135,7 @@ export type Command<V extends Vocabulary = Vocabulary> =
 export type Refusal = "for another incarnation" | "from an older incarnation";
 
 /** The result for an input: the new state of the interpreter, and the commands for the host, in order. */
-export type Turn<V extends Vocabulary = Vocabulary> = readonly [Hosted<V>, ...Command<V>[]];
+export type Turn<V extends Vocabulary = Vocabulary, Id = ProcessId> = readonly [Hosted<V, Id>, ...Command<V, Id>[]];
 
 /**
  * Boots a process and lets it take its start step.

@@ -1,5 +1,6 @@
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { NamedRequest, NamedRunnerOptions } from "./named.ts";
+import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { ByIds } from "../ids.ts";
+import type { NamedRequest, NamedRunnerOptions, RunnerOptionsWith } from "./named.ts";
 import { type RunnerOptions, readSettings } from "./options.ts";
 import { RunningProcess } from "./process.ts";
 
@@ -36,6 +37,7 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * If the protocol needs one order, the runner ignores a process with another list, and warns. At its first start, it
  * also waits until a majority has the same list.
  *
+ * @typeParam Id - `string` if the ids are texts, such as `"web-0"`. TypeScript infers it from `cluster.self`.
  * @throws {@link HostError} with the code `option` if an option is wrong, and a RangeError if the algorithm cannot work
  * with the cluster
  *
@@ -60,13 +62,9 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * onText(runner.receive);
  * ```
  */
-export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V>;
-/** Runs one process of a cluster whose ids are texts, such as `"web-0"`. */
-export function createRunner<V extends Vocabulary>(options: NamedRunnerOptions<V>): NamedRunner<V>;
-/** Takes the options of either kind, as a wrapper with the type `typeof createRunner` passes them on. */
-export function createRunner<V extends Vocabulary>(options: RunnerOptions<V> | NamedRunnerOptions<V>): NamedRunner<V>;
-/** The first signature again: `Parameters` and `ReturnType` read the last one. */
-export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V>;
+export function createRunner<V extends Vocabulary, Id extends NonNullable<unknown> = ProcessId>(
+  options: RunnerOptionsWith<V, Id>,
+): ByIds<Id, Runner<V>, NamedRunner<V>>;
 export function createRunner(options: RunnerOptions | NamedRunnerOptions): Runner {
   const running = new RunningProcess(readSettings(options as RunnerOptions));
   return {

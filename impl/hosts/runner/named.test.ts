@@ -144,7 +144,7 @@ test("The log of Raft commits with boot and feed", () => {
 
 test("The types give texts to the callbacks, and refuse a mixture", async () => {
   const cluster = { self: "web-a", processes: names };
-  const runner = createRunner<Raft>({
+  const runner = createRunner<Raft, string>({
     protocol: raft,
     cluster,
     storage,
@@ -158,4 +158,25 @@ test("The types give texts to the callbacks, and refuse a mixture", async () => 
   expect(() => boot(raft, { self: "1", processes: [1, 2, 3] }, 1)).toThrow("Give both the same type");
   // @ts-expect-error: the parameter is misspelt
   expect(() => boot(raft, { ...cluster, parameters: { logs: {} } }, 1)).toThrow("there is no parameter logs");
+});
+
+test("The types of boot and feed follow self, and refuse ids of the other kind", () => {
+  const texts = { self: "web-a", processes: names };
+  const numbers = { self: 1, processes: [1, 2, 3] };
+  const turn = boot(raft, { self: "web-a", processes: ["web-a", "web-b"] }, 1);
+  expectTypeOf(turn).toEqualTypeOf<NamedTurn<Raft>>();
+  const [named] = turn;
+  const [numbered] = boot(raft, numbers, 1);
+  // @ts-expect-error: the state has numbers
+  feed(raft, texts, numbered, { type: "written" });
+  // @ts-expect-error: the state has texts
+  feed(raft, numbers, named, { type: "written" });
+  // @ts-expect-error: the input has a number
+  expect(() => feed(raft, texts, named, { type: "meeting", with: 2, incarnation: 1 })).toThrow("has with: 2");
+  // @ts-expect-error: the input has a text
+  expect(() => feed(raft, numbers, numbered, { type: "meeting", with: "2", incarnation: 1 })).toThrow('has with: "2"');
+  // @ts-expect-error: the list has both kinds
+  boot(raft, { self: "web-a", processes: ["web-a", 2] }, 1);
+  // @ts-expect-error: `self` is neither a number nor a text
+  expect(() => boot(raft, { ...numbers, self: true }, 1)).toThrow("self is true");
 });
