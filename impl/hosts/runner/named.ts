@@ -8,8 +8,14 @@ import type { RunnerOptions } from "./options.ts";
 /** A cluster with numbers or texts as ids. It may leave out its parameters, or some of them. */
 export interface ClusterWith<V extends Vocabulary, Id> {
   /** The id of this process. It decides whether all ids are numbers or texts. */
-  // The branch for `never` is not taken. TypeScript infers `Id` from it, and `valueOf` widens `"web-0"` to `string`.
-  readonly self: IdOf<Id> | (Id extends never ? { valueOf(): Id } : IdOf<Id>);
+  readonly self:
+    | IdOf<Id>
+    | (Id extends never
+        ? {
+            /** This branch is never taken, but TypeScript infers `Id` from it. For `"web-0"`, it gives `string`. */
+            valueOf(): Id;
+          }
+        : IdOf<Id>);
   /** All processes, in the same order everywhere. */
   readonly processes: readonly IdOf<Id>[];
   /** The parameters of the algorithm, which name a process by its id. */
