@@ -90,7 +90,6 @@ function kindOf(value: unknown): string {
 }
 
 function told(value: unknown): string {
-  // JSON shows a `Set` as `{}`.
   return value instanceof Set ? "a Set" : (JSON.stringify(value) ?? "missing");
 }
 
