@@ -9,7 +9,8 @@ import { plainExports } from "./plain-exports.ts";
  * The test files that use the scheduler. Each of its checks starts a debugger, which reads all modules that the worker
  * has loaded. So these files start before all others: at the end of `npm test` they would take four times as long.
  */
-const scheduled = /\/(scheduler\/test|test\/schedules|test\/packages|test\/mistakes)\/|\/stored\/third\.test\.ts$/;
+const scheduled =
+  /\/(scheduler\/test|test\/schedules|test\/packages|test\/mistakes)\/|\/stored\/0\.1\.0-e04b141\.test\.ts$/;
 
 function rankOf({ moduleId }: TestSpecification): number {
   return scheduled.test(moduleId) ? 0 : 1;

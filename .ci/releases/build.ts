@@ -12,10 +12,10 @@ export const root: string = join(import.meta.dirname, "../..");
  * minutes. This one only removes the types, and uses today's copies of its dependencies.
  */
 export async function buildRelease(release: Release, directory: string): Promise<void> {
-  const { commit, version } = releases[release];
+  const commit = releases[release];
   if (spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: root }).status !== 0) {
     throw new Error(
-      `The ${release} release (${version}, commit ${commit}) is not in the git history of ${root}.\nUse a complete clone. A shallow one becomes complete with: git fetch --unshallow`,
+      `Version ${release} (commit ${commit}) is not in the git history of ${root}.\nUse a complete clone. A shallow one becomes complete with: git fetch --unshallow`,
     );
   }
   mkdirSync(directory, { recursive: true });
@@ -37,7 +37,7 @@ export async function buildRelease(release: Release, directory: string): Promise
 
 /** Bundles the command line of a built release with its own script, so that it starts as fast as it did for users. */
 export function bundleRelease(release: Release, directory: string): void {
-  const input = execFileSync("git", ["archive", releases[release].commit, ".scripts"], { cwd: root });
+  const input = execFileSync("git", ["archive", releases[release], ".scripts"], { cwd: root });
   execFileSync("tar", ["-xf", "-"], { cwd: directory, input });
   execFileSync(process.execPath, [".scripts/bundle.js"], { cwd: directory, stdio: "pipe" });
   // With these scripts, the command would take the directory for a clone, and build it again.

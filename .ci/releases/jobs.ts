@@ -1,4 +1,4 @@
-/** Processes of a release share a job with today's. The fourth release was the first with `runOnce`. */
+/** Processes of a release share a job with today's. Version 0.2.0 was the first with `runOnce`. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type * as Host from "../../impl/hosts/store/index.ts";
@@ -10,10 +10,10 @@ const hourMs = 3_600_000;
 const quiet = { name: "invoices", onError() {}, onWarning() {} };
 const today = await importEntry<typeof Host>("today", "hosts/store");
 
-for (const release of listReleasesFrom("fourth")) {
+for (const release of listReleasesFrom("0.2.0")) {
   const before = await importEntry<typeof Host>(release, "hosts/store");
 
-  test(`With the ${release} release, each slot runs once, and a failure of either side can be repeated`, async () => {
+  test(`With version ${release}, each slot runs once, and a failure of either side can be repeated`, async () => {
     const [store, runs] = [new Memory(), [] as { readonly slot: number; readonly epoch: number }[]];
     const calls = [
       (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) => before.runOnce(options, work),
@@ -37,7 +37,7 @@ for (const release of listReleasesFrom("fourth")) {
     assert.match(store.record!.holder!, /^done /);
   });
 
-  test(`The ${release} release shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {
+  test(`Version ${release} shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {
     const firstMs = Date.UTC(2027, 5, 1, 3);
     mock.timers.enable({ apis: ["Date"] });
     for (const offMs of [-5_000, 5_000]) {
@@ -65,7 +65,7 @@ for (const release of listReleasesFrom("fourth")) {
     }
   });
 
-  test(`A process of the ${release} release waits for the longer lease of today's run`, async () => {
+  test(`A process of version ${release} waits for the longer lease of today's run`, async () => {
     const [store, log] = [new Memory(), [] as string[]];
     let isCut = false;
     const own: Host.Store = {
@@ -85,10 +85,10 @@ for (const release of listReleasesFrom("fourth")) {
   });
 }
 
-for (const release of listReleasesFrom("sixth")) {
+for (const release of listReleasesFrom("0.4.0")) {
   const before = await importEntry<typeof Host>(release, "hosts/store");
 
-  test(`The ${release} release keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
+  test(`Version ${release} keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
     mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
     const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
     const attempts: unknown[] = [];

@@ -35,15 +35,15 @@ function isWhole(code: string): boolean {
 
 /** These show states or counts of an algorithm that was corrected since. They must still run. */
 const corrected = [
-  "first docs/algorithms/lease.md:62",
-  "first docs/algorithms/raft-log.md:23",
-  "first docs/algorithms/raft-production.md:119",
+  "0.1.0-79de08a docs/algorithms/lease.md:62",
+  "0.1.0-79de08a docs/algorithms/raft-log.md:23",
+  "0.1.0-79de08a docs/algorithms/raft-production.md:119",
 ];
 
 const seen = new Set<string>();
 
 for (const release of comparedReleases) {
-  test(`The programs in the manual of the ${release} release`, async (context) => {
+  test(`The programs in the manual of version ${release}`, async (context) => {
     const pages = readdirSync(join(findPackage(release), "docs"), { recursive: true }).map((file) => `docs/${file}`);
     const snippets = ["README.md", ...pages.filter((page) => page.endsWith(".md") && !page.includes("/invariants/"))]
       .flatMap((page) => snippetsOfText(page, readFileSync(join(findPackage(release), page), "utf8")))

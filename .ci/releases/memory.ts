@@ -1,4 +1,4 @@
-/** A seed gives the same run in memory as in each release from the fourth on. Users' tests rely on who leads when. */
+/** A seed gives the same run in memory as in each release from 0.2.0 on. Users' tests rely on who leads when. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chances } from "../../impl/hosts/memory/agenda.ts";
@@ -56,9 +56,9 @@ async function record(version: Version, name: string, seed: number): Promise<rea
   return lines;
 }
 
-for (const release of listReleasesFrom("fourth")) {
+for (const release of listReleasesFrom("0.2.0")) {
   for (const name of Object.keys(registry)) {
-    test(`Seeded runs of ${name} in memory are those of the ${release} release`, async () => {
+    test(`Seeded runs of ${name} in memory are those of version ${release}`, async () => {
       const runs = new Set<string>();
       for (const seed of [1, 2, 3]) {
         const released = await record(release, name, seed);

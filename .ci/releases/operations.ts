@@ -1,6 +1,6 @@
 /**
  * With default options, no routine operation gives more time with two leaders, or more changes of leader, than in any
- * release. The first two releases have no host for any transport, and so cannot run in simulated time.
+ * release. The releases before 0.1.0-e04b141 have no host for any transport, and so cannot run in simulated time.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -11,12 +11,12 @@ import { listReleasesFrom, type Release } from "./table.ts";
 
 async function load(version: Version): Promise<Build> {
   const host = await importEntry<Build["host"]>(version, "hosts/portable");
-  return { host, options: version === "third" ? {} : { onWarning() {} } };
+  return { host, options: version === "0.1.0-e04b141" ? {} : { onWarning() {} } };
 }
 
 const today = await load("today");
 const released = new Map<Release, Build>();
-for (const release of listReleasesFrom("third")) released.set(release, await load(release));
+for (const release of listReleasesFrom("0.1.0-e04b141")) released.set(release, await load(release));
 
 function add(runs: readonly Harm[]): Harm {
   const sum = (key: keyof Harm): number => Math.round(runs.reduce((total, harm) => total + harm[key], 0));
@@ -39,14 +39,14 @@ for (const [name, operation] of Object.entries(operations)) {
     for (const [release, build] of released) {
       const earlier = add(await measure(operation, build));
       context.diagnostic(describe(release, earlier));
-      assert.deepEqual(findWorse(harm, earlier), [], `worse than the ${release} release`);
+      assert.deepEqual(findWorse(harm, earlier), [], `worse than version ${release}`);
     }
   });
 }
 
 for (const [release, build] of released) {
   for (const [name, operation] of Object.entries(restarts)) {
-    test(`An upgrade from the ${release} release does no more harm than its restart, if ${name}`, async (context) => {
+    test(`An upgrade from version ${release} does no more harm than its restart, if ${name}`, async (context) => {
       const upgrade = add(await measure(operation, build, today));
       const restart = add(await measure(operation, build));
       context.diagnostic(`${describe("upgrade", upgrade)}; ${describe("restart", restart)}`);
@@ -61,10 +61,10 @@ for (const [name, worse] of [
   ["a proxy beside the leader, for all its connections is away for 100 ms", "changes"],
   ["the followers restart in turn", "changes"],
 ] as const) {
-  test(`The comparison finds that the fourth release is worse than the third if ${name}`, async () => {
-    const third = add(await measure(operations[name]!, released.get("third")!));
-    const fourth = add(await measure(operations[name]!, released.get("fourth")!));
-    assert.ok(findWorse(fourth, third).includes(worse));
+  test(`The comparison finds that 0.2.0 is worse than 0.1.0-e04b141 if ${name}`, async () => {
+    const earlier = add(await measure(operations[name]!, released.get("0.1.0-e04b141")!));
+    const later = add(await measure(operations[name]!, released.get("0.2.0")!));
+    assert.ok(findWorse(later, earlier).includes(worse));
   });
 }
 

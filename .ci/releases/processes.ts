@@ -46,7 +46,7 @@ for (const release of comparedReleases) {
     ["raft", {}],
     ["lease", { tickMs: 50 }],
   ] as const) {
-    test(`${name} with ${JSON.stringify(options)} is upgraded from the ${release} release, one process at a time`, async (context) => {
+    test(`${name} with ${JSON.stringify(options)} is upgraded from version ${release}, one process at a time`, async (context) => {
       const cluster = await createCluster(context, name, options);
       for (const id of [1, 2, 3]) await cluster.start(id, release);
       await cluster.agree();
@@ -67,13 +67,13 @@ for (const release of comparedReleases) {
       );
       const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
       assert.equal(status, 0, out + err);
-      assert.equal(out.includes("has changed"), release === "first" && name === "lease");
+      assert.equal(out.includes("has changed"), release === "0.1.0-79de08a" && name === "lease");
     });
   }
 }
 
-for (const release of listReleasesFrom("second")) {
-  test(`The default algorithm is upgraded from the ${release} release, and downgraded again`, async (context) => {
+for (const release of listReleasesFrom("0.1.0-6bd1388")) {
+  test(`The default algorithm is upgraded from version ${release}, and downgraded again`, async (context) => {
     const cluster = await createCluster(context, "raft", { algorithm: undefined, isMessage: undefined, tickMs: 100 });
     for (const id of [1, 2, 3]) await cluster.start(id, release);
     await cluster.agree();
@@ -99,9 +99,9 @@ for (const release of listReleasesFrom("second")) {
 }
 
 for (const release of comparedReleases) {
-  // The first release has no default algorithm.
-  const options = release === "first" ? {} : { algorithm: undefined, isMessage: undefined };
-  test(`Processes that may not lead elect a process of the ${release} release, and take over later`, async (context) => {
+  // Version 0.1.0-79de08a has no default algorithm.
+  const options = release === "0.1.0-79de08a" ? {} : { algorithm: undefined, isMessage: undefined };
+  test(`Processes that may not lead elect a process of version ${release}, and take over later`, async (context) => {
     const cluster = await createCluster(context, "raft", { ...options, tickMs: 100 });
     for (const id of [2, 3]) (await cluster.start(id, "today")).mayLead = false;
     const old = await cluster.start(1, release);
@@ -117,11 +117,15 @@ for (const release of comparedReleases) {
 }
 
 for (const [release, oldOptions, said] of [
-  ["first", {}, /process 2 has a tick of 250 ms, and process 1 runs the first release, whose default is tickMs: 50/],
-  ["second", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],
+  [
+    "0.1.0-79de08a",
+    {},
+    /process 2 has a tick of 250 ms, and process 1 runs version 0.1.0-79de08a, whose default is tickMs: 50/,
+  ],
+  ["0.1.0-6bd1388", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],
 ] as const) {
   if (!comparedReleases.includes(release)) continue;
-  test(`A grantor of the ${release} release with a shorter tick gives no lease to today's process`, async (context) => {
+  test(`A grantor of version ${release} with a shorter tick gives no lease to today's process`, async (context) => {
     const options: { tickMs?: number } = { ...oldOptions };
     const cluster = await createCluster(context, "lease", options);
     await cluster.start(1, release);

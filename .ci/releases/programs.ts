@@ -9,9 +9,9 @@ import { createProject } from "./packages.ts";
 import { comparedReleases } from "./table.ts";
 
 const programs = [
-  ["first.ts", "first"],
-  ["first-untyped.js", "first"],
-  ["second.ts", "second"],
+  ["0.1.0-79de08a.ts", "0.1.0-79de08a"],
+  ["0.1.0-79de08a-untyped.js", "0.1.0-79de08a"],
+  ["0.1.0-6bd1388.ts", "0.1.0-6bd1388"],
 ] as const;
 
 for (const [name, release] of programs) {

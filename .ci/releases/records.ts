@@ -1,6 +1,6 @@
 /**
  * Puts the records of `.ci/test/stored/released/records.json` into their stores, without an adapter. They are what the
- * adapters of the second release sent when they wrote {@link storedRecord} for the election “stored”.
+ * adapters of version 0.1.0-6bd1388 sent when they wrote {@link storedRecord} for the election “stored”.
  */
 import { readFileSync } from "node:fs";
 import { connect } from "node:net";

@@ -82,7 +82,7 @@ for (const [i, release] of allReleases.entries()) {
   const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
   for (const [name, { model, exported }] of Object.entries(registry)) {
     if (!(`./${name}/model` in exports)) continue;
-    test(`${name} of the ${release} release takes the steps that files are checked against`, async () => {
+    test(`${name} of version ${release} takes the steps that files are checked against`, async () => {
       const released = (await importEntry<Record<string, Model>>(release, `${name}/model`))[exported.model]!;
       const kept = listEarlier(name).findLast(({ until }) => until > i)?.protocol ?? model.protocol;
       const differences: string[] = [];

@@ -10,14 +10,14 @@ import { listReleasesFrom } from "./table.ts";
 const all = [3, 1, 2];
 const { createRunner: today } = await importEntry<typeof Runner>("today", "hosts/runner");
 
-for (const release of listReleasesFrom("seventh")) {
+for (const release of listReleasesFrom("0.5.0")) {
   const { createRunner: released } = await importEntry<typeof Runner>(release, "hosts/runner");
 
   for (const [name, { model }] of Object.entries(registry)) {
     const { protocol } = model;
     const { lacks } = protocol.hostRequirements!({ self: 1, processes: all, parameters: model.parameters });
 
-    test(`${name} elects among runners of today and of the ${release} release`, async () => {
+    test(`${name} elects among runners of today and of version ${release}`, async () => {
       for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
         const runners = new Runners(protocol);
         for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
@@ -30,7 +30,7 @@ for (const release of listReleasesFrom("seventh")) {
 
     if (lacks.includes("failover")) continue;
 
-    test(`Runners of ${name} are upgraded from the ${release} release one by one, and rolled back`, async () => {
+    test(`Runners of ${name} are upgraded from version ${release} one by one, and rolled back`, async () => {
       const runners = new Runners(protocol);
       for (const self of all) await runners.start(self, all, {}, released);
       runners.pass(30);
@@ -44,7 +44,7 @@ for (const release of listReleasesFrom("seventh")) {
     });
   }
 
-  test(`The ${release} release starts with the storage of a runner that has only waited`, async () => {
+  test(`Version ${release} starts with the storage of a runner that has only waited`, async () => {
     const runners = new Runners(registry["token-ring"]!.model.protocol);
     await runners.start(3, all, {}, today);
     await runners.start(3, all, {}, released);
@@ -52,7 +52,7 @@ for (const release of listReleasesFrom("seventh")) {
     assert.deepEqual(runners.leaders, [3]);
   });
 
-  test(`An upgrade from the ${release} release does not split a ring with [self, ...peers]`, async () => {
+  test(`An upgrade from version ${release} does not split a ring with [self, ...peers]`, async () => {
     const runners = new Runners(registry["token-ring"]!.model.protocol);
     const putFirst = (self: number): number[] => [self, ...all.filter((other) => other !== self)];
     for (const self of all) await runners.start(self, putFirst(self), {}, released);

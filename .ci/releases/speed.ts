@@ -8,7 +8,7 @@
  *
  * - `INTERREGNUM_COMMANDS=all` compares over 200 commands, with the whole matrix. That takes hours.
  * - `INTERREGNUM_COMMANDS=prove` compares those that contain this text.
- * - `INTERREGNUM_RELEASE=third` compares with an earlier release.
+ * - `INTERREGNUM_RELEASE=0.1.0-e04b141` compares with an earlier release.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -31,10 +31,10 @@ const usualLimit: Limit = { factorMax: 3 };
 
 /** Commands that do more on purpose. They are listed by release, so an exception ends with the next one. */
 const exceptions: { readonly [release in Release]?: Readonly<Record<string, Limit>> } = {
-  fourth: {
+  "0.2.0": {
     "docs ./appointment.ts": { factorMax: 10, reason: "the page has a row on recovery, which needs its own searches" },
   },
-  sixth: {
+  "0.4.0": {
     "check raft-production --crisis reordered-messages --recovers": {
       factorMax: 8,
       reason: "the first request gets the searches of the matrix, and has 50 times the states of the main search",
@@ -84,7 +84,7 @@ function run({ args, file }: Command, version: Version, secondsMax: number): Mea
   return measure(`"${process.execPath}" node_modules/interregnum/model/cli/bin.js ${args}`, cwd, secondsMax);
 }
 
-test(`No command does several times the work that it did in the ${release} release`, async (context) => {
+test(`No command does several times the work that it did in version ${release}`, async (context) => {
   assert.ok(release in releases, `INTERREGNUM_RELEASE must be one of: ${Object.keys(releases).join(", ")}`);
   const commands = listCommands();
   assert.ok(commands.length >= (wanted === undefined ? 15 : 1), `only ${commands.length} commands were found`);

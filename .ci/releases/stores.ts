@@ -1,4 +1,4 @@
-/** Processes of a release and of today share an election over each store. The first release had no stores. */
+/** Processes of a release and of today share an election over each store. Version 0.1.0-79de08a had no stores. */
 import assert from "node:assert/strict";
 import { mkdtempSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -18,23 +18,23 @@ async function loadKinds(release: Release, clients: string, file: string): Promi
   return (await import(pathToFileURL(join(built, file)).href)).storeKinds;
 }
 
-const second = await loadKinds("second", "proofs/stores", "proofs/testing/stores/kinds.js");
+const oldestKinds = await loadKinds("0.1.0-6bd1388", "proofs/stores", "proofs/testing/stores/kinds.js");
 
-/** The second release was tested against a stand-in for Kubernetes. Here its adapter gets the real server. */
+/** Version 0.1.0-6bd1388 was tested against a stand-in for Kubernetes. Here its adapter gets the real server. */
 const overKubernetes: StoreKind = {
   ...kubernetesKinds[0]!,
   async open(port) {
-    const { kubernetes } = await importEntry<typeof Host>("second", "hosts/store");
+    const { kubernetes } = await importEntry<typeof Host>("0.1.0-6bd1388", "hosts/store");
     return { store: kubernetes(await openLeases(port)), close: async () => {} };
   },
 };
 
 // Each store is mixed with the release that added it, and with the latest two.
-const released: (readonly [Release, StoreKind])[] = second.map((kind) => [
-  "second",
+const released: (readonly [Release, StoreKind])[] = oldestKinds.map((kind) => [
+  "0.1.0-6bd1388",
   kind.name.includes("Kubernetes") ? overKubernetes : kind,
 ]);
-for (const release of listReleasesFrom("third")) {
+for (const release of listReleasesFrom("0.1.0-e04b141")) {
   for (const kind of await loadKinds(release, "impl/hosts/test/stores", "impl/hosts/test/stores/servers/kinds.js")) {
     const isNew = !released.some(([, { name }]) => name === kind.name);
     if (isNew || allReleases.slice(-2).includes(release)) released.push([release, kind]);
@@ -44,7 +44,7 @@ for (const release of listReleasesFrom("third")) {
 for (const [release, before] of released) {
   const kind = storeKinds.find(({ name }) => name === before.name)!;
   const mustRun = process.env["INTERREGNUM_RUNTIMES"] === "all" && !kind.name.includes("node:sqlite");
-  test(`${kind.name}, with the ${release} release`, { skip: !mustRun && (kind.missing ?? false) }, async (context) => {
+  test(`${kind.name}, with version ${release}`, { skip: !mustRun && (kind.missing ?? false) }, async (context) => {
     const server = await kind.serve?.();
     const [port, directory] = [server?.port ?? 0, mkdtempSync(join(scratch, "store-"))];
     const cleanups: (() => unknown)[] = [() => server?.close()];
@@ -59,7 +59,7 @@ for (const [release, before] of released) {
 
     await context.test("A stored record is read, and written over", async () => {
       const [store, { signal }] = [await open("today"), new AbortController()];
-      if (release === "second") await restoreRecord(kind.name, port, directory);
+      if (release === "0.1.0-6bd1388") await restoreRecord(kind.name, port, directory);
       else {
         const earlier = await open(release);
         await retry(() => earlier.read("stored", signal));

@@ -108,7 +108,7 @@ test("onWarning gets it instead, each time, and may throw", async () => {
   );
 });
 
-test("An adapter warns of a misspelt place, which the second release ignored", () => {
+test("An adapter warns of a misspelt place, which version 0.1.0-6bd1388 ignored", () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   postgres({ query: vi.fn() }, { tabel: "leaders" } as object);
   postgres({ query: vi.fn() }, { place: "leaders" } as object);

@@ -1,5 +1,6 @@
 /**
- * Files from before the lease was corrected open, and the output says that it has changed. The first release wrote them.
+ * Files from before the lease was corrected open, and the output says that it has changed. Version 0.1.0-79de08a wrote
+ * them.
  *
  * | files | how they were made |
  * |---|---|

@@ -1,7 +1,6 @@
 /**
- * This version opens what the first release stored. The first release wrote the
- * files in `released`. Do not replace them: if a format changes, add new files,
- * and keep reading these.
+ * Today's code opens what version 0.1.0-79de08a stored. That release wrote the files in `released`. Do not replace
+ * them: if a format changes, add new files, and keep reading these.
  *
  * | files | how they were made |
  * |---|---|
@@ -11,9 +10,9 @@
  * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
  * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
- * | `refusing.checkpoint` | `check ./refusing.ts --nodes 2 --max-states 15 --checkpoint FILE`, by the third release |
+ * | `refusing.checkpoint` | `check ./refusing.ts --nodes 2 --max-states 15 --checkpoint FILE`, by version 0.1.0-e04b141 |
  * | `rotated` | The second part of the log of one process with `logBytesMost: 100_000`, by the first version that split logs. |
- * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
+ * | `parts` | Version 0.1.0-6bd1388 wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
  */
 
 import { spawnSync } from "node:child_process";
@@ -162,7 +161,8 @@ test.each([
     const unbroken = (await jsonOf(...check)) as Exploration;
     expect(unbroken.stopped).toBeNull();
     expect(unbroken.states).toBeGreaterThan(states);
-    // The first release asked one claim more often, and its checkpoint has the cells on which it checked the reductions then.
+    // Version 0.1.0-79de08a asked one claim more often, and its checkpoint has the cells on which it checked the
+    // reductions then.
     const cells = unbroken.cells + (name === "orbits" ? 2 : 0);
     expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, seconds: expect.any(Number) });
     // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
@@ -171,7 +171,7 @@ test.each([
   },
 );
 
-test("A resumed search shows its claims the steps that only send, which the third release left out", async () => {
+test("A resumed search shows its claims the steps that only send, which version 0.1.0-e04b141 left out", async () => {
   const check = ["check", join(import.meta.dirname, "refusing.ts"), "--nodes", "2"];
   const { verdicts, states } = (await jsonOf(
     ...check,

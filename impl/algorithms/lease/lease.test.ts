@@ -283,7 +283,7 @@ describe("Gray and Cheriton 1989, section 2: a process that wants the lease", ()
   test("remembers the latest epoch after a restart, and ignores earlier grants", () => {
     const durable = lease.durable(claiming(5));
     expect(lease.init(cluster(2), durable)).toEqual(waiting(5, null));
-    // The first release wrote `null`.
+    // Version 0.1.0-79de08a wrote `null`.
     expect(lease.init(cluster(2), null)).toEqual(waiting(0, null));
   });
 });

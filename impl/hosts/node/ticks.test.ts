@@ -62,7 +62,7 @@ test("Raft with lease reads relies on time, and so may a user's protocol", () =>
 });
 
 test.each([
-  [250, true, null, "runs the first release, whose default is tickMs: 50"],
+  [250, true, null, "runs version 0.1.0-79de08a, whose default is tickMs: 50"],
   [250, false, null, null],
   [250, true, { beatMs: 250 }, null],
   [50, false, { beatMs: 250 }, "process 2 of 250 ms"],

@@ -50,7 +50,7 @@ export interface Party {
 export interface Other {
   readonly id: ProcessId;
   readonly incarnation: number;
-  /** Whether it sends terms and pulses. The first release does not. */
+  /** Whether it sends terms and pulses. Version 0.1.0-79de08a does not. */
   readonly hasPulse: boolean;
 }
 

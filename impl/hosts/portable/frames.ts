@@ -4,7 +4,7 @@
  * Every frame contains the version of this format, the cluster, the sender with its incarnation,
  * and the receiver. Every part of a frame is checked before it is used.
  *
- * The first release only knows `hello` and `message`. It ignores `toIncarnation` in a hello, so
+ * Version 0.1.0-79de08a only knows `hello` and `message`. It ignores `toIncarnation` in a hello, so
  * later releases use this field for the version of the greeting. If both ends have one, they also
  * exchange `terms` and `pulse` frames.
  */
@@ -29,7 +29,7 @@ export interface Frame {
   readonly to: ProcessId;
   /**
    * The incarnation of the receiver; `null` if the sender knew of none. In a hello, the version of
-   * the sender's greeting, and `null` in the first release.
+   * the sender's greeting, and `null` in version 0.1.0-79de08a.
    */
   readonly toIncarnation: number | null;
   readonly kind: FrameKind;

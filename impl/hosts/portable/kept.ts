@@ -10,11 +10,11 @@ export interface Kept {
   readonly incarnation: number;
   /** Undefined if the process has never taken part. */
   readonly durable: unknown;
-  /** The processes of the election, in ascending order; absent in files of the first release. */
+  /** The processes of the election, in ascending order; absent in files of version 0.1.0-79de08a. */
   readonly members?: readonly ProcessId[];
   /** The processes as they were listed, if that matters: see `order.ts`. */
   readonly order?: readonly ProcessId[];
-  /** The length of the tick in milliseconds; absent in files of the first two releases. */
+  /** The length of the tick in milliseconds; absent in files from before version 0.1.0-e04b141. */
   readonly tickMs?: number;
   /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
@@ -22,7 +22,7 @@ export interface Kept {
   readonly ignoredEpoch?: number;
   /** Earlier lists of processes, as long as processes with these lists may still take part. */
   readonly former?: readonly (readonly ProcessId[])[];
-  /** Whose votes count; absent in files of the first four releases. */
+  /** Whose votes count; absent in files from before version 0.3.0. */
   readonly voting?: Voting;
   /** Earlier values of `voting`, as long as processes with these may still take part. */
   readonly formerVotings?: readonly Voting[];

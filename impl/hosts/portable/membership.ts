@@ -33,7 +33,7 @@ export interface Membership {
   stop(): void;
   /** The terms that this process sends to another one. */
   describeTerms(to: ProcessId): Omit<Terms, "beatMs">;
-  /** Why another process is refused, or `null`. The first release has no terms. */
+  /** Why another process is refused, or `null`. Version 0.1.0-79de08a has no terms. */
   judge(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
   /** The message in a frame as the reducer takes it; `null` if the frame has none. */
   read(frame: Frame): { readonly message: unknown } | null;

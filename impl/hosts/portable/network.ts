@@ -36,7 +36,7 @@ export interface NetworkReports {
   changed(other: ProcessId, isConnected: boolean): void;
   /** After its connection has ended, the port of another process refuses a new one. */
   foundClosed(refusals: Refusals): void;
-  /** Another process has sent its terms; the first release has none. Returns why it is refused, or `null`. */
+  /** Another process has sent its terms; version 0.1.0-79de08a has none. Returns why it is refused, or `null`. */
   agreed(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;

@@ -13,7 +13,7 @@ export interface Terms {
   readonly epoch: number | null;
   /** How often the sender sends a sign of life, in milliseconds: at least 1. */
   readonly beatMs: number;
-  /** The length of the sender's tick in milliseconds. The first two releases do not send it. */
+  /** The length of the sender's tick in milliseconds. Releases before 0.1.0-e04b141 do not send it. */
   readonly tickMs?: number;
   /** The processes as the sender has listed them, if that matters: see `order.ts`. */
   readonly order?: readonly ProcessId[];

@@ -9,7 +9,7 @@ import { HostError } from "./error.ts";
 import type { Names } from "./names.ts";
 import type { Terms } from "./terms.ts";
 
-/** The default tick of the first release, which sends no terms. */
+/** The default tick of version 0.1.0-79de08a, which sends no terms. */
 const firstDefaultMs = 50;
 
 /**
@@ -96,9 +96,11 @@ A leader with the longer tick can be replaced before it steps down. Start all pr
   #describeOther(terms: Terms | null): string | null {
     const { tickMs, isDefault } = this.#own;
     // The other process is taken to run the same program: if that sets a tick, it has this one, too.
-    if (terms === null) return isDefault ? `runs the first release, whose default is tickMs: ${firstDefaultMs}` : null;
+    if (terms === null) {
+      return isDefault ? `runs version 0.1.0-79de08a, whose default is tickMs: ${firstDefaultMs}` : null;
+    }
     if (terms.tickMs !== undefined) return terms.tickMs === tickMs ? null : `of ${terms.tickMs} ms`;
-    // The second release only sends its beat.
+    // Version 0.1.0-6bd1388 only sends its beat.
     if (terms.beatMs === computeBeatMs(tickMs)) return null;
     return `of ${terms.beatMs === computeBeatMs(0) ? "at most " : ""}${terms.beatMs} ms`;
   }

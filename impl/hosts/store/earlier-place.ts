@@ -1,6 +1,6 @@
 /**
- * The second release ignored `select` on a client of Redis, and the hooks of a pool of PostgreSQL. So during an upgrade
- * from it, the old processes elect in another place than the new ones.
+ * Version 0.1.0-6bd1388 ignored `select` on a client of Redis, and the hooks of a pool of PostgreSQL. So during an
+ * upgrade from it, the old processes elect in another place than the new ones.
  *
  * Until the new place has a record, the record in the earlier place stands for it: a process waits until that has not
  * changed for two leases, and continues with its epoch. An old process needs only one lease to take it. The earlier
@@ -13,11 +13,11 @@ import { isJob } from "./once/job-record.ts";
 import { belongsToSpread, isRootOfSpread } from "./spread/names.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
-/** The place in which the second release kept its records. */
+/** The place in which version 0.1.0-6bd1388 kept its records. */
 export interface EarlierPlace {
   /** Its store; `null` if it is the same place. */
   open(): Store | null;
-  /** Whether an error says that the second release cannot have used it. */
+  /** Whether an error says that version 0.1.0-6bd1388 cannot have used it. */
   isUnused(error: HostError): boolean;
   /** The place in words, and how to name the new one so that the earlier one does not count. */
   readonly words: string;

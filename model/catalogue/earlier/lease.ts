@@ -1,4 +1,4 @@
-/** The lease of the first release. A tenure counted from the answer, so a late answer could give two leaders. */
+/** The lease of version 0.1.0-79de08a. A tenure counted from the answer, so a late answer could give two leaders. */
 import { match, P } from "ts-pattern";
 import { decide } from "../../../impl/algorithms/lease/grantor.ts";
 import { lease } from "../../../impl/algorithms/lease/lease.ts";

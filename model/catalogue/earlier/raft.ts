@@ -19,7 +19,9 @@ export const laterRaftProduction: Protocol<RaftProduction> = {
   },
 };
 
-/** In the first release, a leader's lease also had a timer of its own, which began with the answers of a majority. */
+/**
+ * In version 0.1.0-79de08a, a leader's lease also had a timer of its own, which began with the answers of a majority.
+ */
 export const firstRaftProduction: Protocol<RaftProduction> = {
   ...raftProduction,
   step(cluster, state, event) {
@@ -64,7 +66,9 @@ function removeLimit(cluster: Cluster<RaftLog>): Cluster<RaftLog> {
   return { ...cluster, parameters: { ...cluster.parameters, maxEntries: Number.MAX_SAFE_INTEGER } };
 }
 
-/** In the first release, a leader also changed the voters at once, as if the new ones had nothing to catch up on. */
+/**
+ * In version 0.1.0-79de08a, a leader also changed the voters at once, as if the new ones had nothing to catch up on.
+ */
 export const firstRaftLog: Protocol<RaftLog> = {
   ...raftLog,
   step(cluster, state, event) {

@@ -1,4 +1,6 @@
-/** The lease over a record of the second release. A candidate took a free record at once, even if it had gone back. */
+/**
+ * The lease over a record of version 0.1.0-6bd1388. A candidate took a free record at once, even if it had gone back.
+ */
 import { recordLease } from "../../../impl/algorithms/record-lease/record-lease.ts";
 import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
 import type { RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";

@@ -359,7 +359,7 @@ test("A host compares the parameters as they were given, so that processes of 0.
 });
 
 test("A copy that 0.5.0 has written is checked and runs as before", { tags: ["long", "gate"] }, async () => {
-  const old = await load(readFileSync(join(packageRoot(), ".ci/test/stored/released/seventh-copy.txt"), "utf8"));
+  const old = await load(readFileSync(join(packageRoot(), ".ci/test/stored/released/0.5.0-copy.txt"), "utf8"));
   expect(
     (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=1", "--requests", "0"], { directory })).status,
   ).toBe(0);

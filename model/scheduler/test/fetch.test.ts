@@ -58,7 +58,7 @@ test("A fetch overtakes a late one, unless ordered rules that out, which the pas
 test.each([
   ["fails again if fetch waits", undefined, "two"],
   ["passes if a signal ends the wait, which that release ignored", 800, "one"],
-])("A replay of the fourth release %s", async (_, timeoutMs, safety) => {
+])("A replay of version 0.2.0 %s", async (_, timeoutMs, safety) => {
   const report = await exploreElection({
     leaseMs: 3000,
     processes: 2,

@@ -96,7 +96,7 @@ export interface Lease extends Vocabulary {
   readonly Request: LeaseRequest;
   /**
    * The latest epoch that the process has heard of and, for the grantor, the holder of the lease.
-   * The first release wrote `null` for a candidate.
+   * Version 0.1.0-79de08a wrote `null` for a candidate.
    */
   readonly Durable: { readonly epoch: number; readonly holder: ProcessId | null } | null;
   readonly Parameters: null;

@@ -213,7 +213,9 @@ export class AgreedVoters implements Membership {
     this.#parts.ask(request);
   }
 
-  /** The voters in the terms of another process. The first release names none, and is taken to have the same list. */
+  /**
+   * The voters in the terms of another process. Version 0.1.0-79de08a names none, and is taken to have the same list.
+   */
   #countVoters(terms: Terms | null): readonly ProcessId[] {
     const voters = terms === null ? [] : findVoting(this.#parts.requirements, terms.members, terms.parameters).voters;
     return voters.length === 0 ? wishOf(this.#booted) : unite(voters);

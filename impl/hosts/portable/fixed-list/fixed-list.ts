@@ -106,7 +106,7 @@ export class FixedList implements Membership {
   judge(other: Other, terms: Terms | null): ConnectionRefusal | null {
     const { gate, premises, reporter, runSoon, warnOnce } = this.#parts;
     if (terms === null) {
-      // The first release does not say its epoch. To wait for that would leave the cluster without a leader.
+      // Version 0.1.0-79de08a does not say its epoch. To wait for that would leave the cluster without a leader.
       this.#revival.meet(other.id, 0);
       return null;
     }

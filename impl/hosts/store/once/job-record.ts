@@ -1,8 +1,8 @@
 /**
  * The record of a job in a store. Every store keeps a holder as text, so that has the status, the slot and the runner:
  * `done 2026-01-01T03:00:00.000Z web-1_…`. If the run counts for another time, ` for TIME` follows. If a run
- * has a longer lease than an election, ` with MS ms more at TIME` follows. The first release of `runOnce` takes both as
- * a part of the runner's name.
+ * has a longer lease than an election, ` with MS ms more at TIME` follows. Version 0.2.0 takes both as a part of the
+ * runner's name.
  *
  * Before those two stands ` next TIME of ID` for each schedule of the job, the last writer's first. Releases up to
  * 0.3.0 take these as a part of the runner's name, too. Until its first run, such a job has a failed run of `nobody`,

@@ -176,7 +176,7 @@ describe.each(hosts)("an election $name", (host) => {
     for (const [i, member] of election.members.entries()) {
       let isLooping = true;
       unstick[i] = () => void (isLooping = false);
-      // As the manual of the second release allowed: a loop that reads `reign` before each job.
+      // As the manual of version 0.1.0-6bd1388 allowed: a loop that reads `reign` before each job.
       void member.lead(async () => {
         for (; isLooping; await sleep(100)) if (member.reign !== null) jobs++;
       });

@@ -1,4 +1,4 @@
-/** A rolling upgrade from the second release, whose record is in another place. */
+/** A rolling upgrade from version 0.1.0-6bd1388, whose record is in another place. */
 import { expect } from "vitest";
 import type { Store } from "../../store/index.ts";
 import { type Election, later, until } from "./election.ts";

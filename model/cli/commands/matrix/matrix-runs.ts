@@ -37,7 +37,7 @@ export interface Gathered {
   readonly answer: RowAnswer;
 }
 
-/** When an entry was added to the matrix: 0 for those of the first releases. */
+/** When an entry was added to the matrix: 0 for those from before version 0.1.0-e04b141. */
 function findAddition({ row, crisis }: Entry): number {
   if (row === disconnectsRow.id) return 2;
   return row === raftPrioritiesRow.id || crisis === storeCrash.name ? 1 : 0;

@@ -7,7 +7,7 @@ import { releases } from "../../../../../.ci/releases/table.ts";
 import { type Snippet, snippetsOfText } from "../../../../../docs/test/snippets.ts";
 import { clientsFolder } from "../servers/kind.ts";
 
-const release = releases.fourth.commit;
+const release = releases["0.2.0"];
 
 /** The pages did not show how to read the total. */
 const reads: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 /**
- * This version opens what the fourth release stored in formats that it added, and talks to its adapters.
+ * Today's code opens what version 0.2.0 stored in formats that it added, and talks to its adapters.
  *
  * | files | how they were made |
  * |---|---|
- * | `fourth-records.json` | What `runOnce` gave to a store, with another name for the machine, and what `gcs` gave to a bucket. |
+ * | `0.2.0-records.json` | What `runOnce` gave to a store, with another name for the machine, and what `gcs` gave to a bucket. |
  * | `adapter.mjs` | By hand, from the manual of that release. Its checker found the counts below. |
  */
 import { readFileSync } from "node:fs";
@@ -15,7 +15,7 @@ import { exploreNaively } from "../../../model/checker/test/naive/explore.ts";
 import { open } from "../../../model/foreign/test/harness.ts";
 
 const locate = (file: string): string => join(import.meta.dirname, "released", file);
-const { jobs, objects } = JSON.parse(readFileSync(locate("fourth-records.json"), "utf8"));
+const { jobs, objects } = JSON.parse(readFileSync(locate("0.2.0-records.json"), "utf8"));
 
 test.each(["running", "done", "failed"])("The record of a job that is %s keeps its slot", async (status) => {
   const store: Store = {

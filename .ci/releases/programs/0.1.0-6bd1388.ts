@@ -1,4 +1,4 @@
-// A program written against the second release. `npm run test:releases` runs it with that release and with today's
+// A program written against version 0.1.0-6bd1388. `npm run test:releases` runs it with that release and with today's
 // package, and `.ci/consumer` checks its types. Do not change it: mend the package.
 import assert from "node:assert/strict";
 import { mkdtempSync } from "node:fs";

@@ -1,11 +1,11 @@
 /**
- * This version opens what the sixth release stored in formats that it added or extended.
+ * Today's code opens what version 0.4.0 stored in formats that it added or extended.
  *
  * | files | how they were made |
  * |---|---|
- * | `sixth-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
- * | `sixth-disks`, `sixth-logs` | One elector with default options, whose cluster then grew to three. |
- * | `sixth-frames.txt` | What web-0 sent to web-1 until both had founded a cluster, each frame after its millisecond. |
+ * | `0.4.0-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
+ * | `0.4.0-disks`, `0.4.0-logs` | One elector with default options, whose cluster then grew to three. |
+ * | `0.4.0-frames.txt` | What web-0 sent to web-1 until both had founded a cluster, each frame after its millisecond. |
  * | `missing-link.checkpoint`, `parts/missing-link.json` | `check` and `walks` with the options in the tests below |
  * | `parts/own-*.json` | `matrix ./slow.mjs --safe`, in two shards |
  * | `*.matrix.json` | `matrix` with the options in the tests below, and `--update` |
@@ -31,7 +31,7 @@ import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 import { linksAsTyped } from "../../../model/output/text/links.ts";
 
 const released = join(import.meta.dirname, "released");
-const jobs = JSON.parse(readFileSync(join(released, "sixth-jobs.json"), "utf8"));
+const jobs = JSON.parse(readFileSync(join(released, "0.4.0-jobs.json"), "utf8"));
 const job = { name: "fees", cron: "0 3 * * *", timeZone: "Europe/Berlin" };
 const slots = [1, 2, 3].map((day) => new Date(Date.UTC(2025, 2, day, 2)));
 
@@ -74,7 +74,7 @@ test("Processes boot from files with agreed voters, and keep their cluster and t
   tags: ["long", "gate"],
 }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
-  cpSync(join(released, "sixth-disks"), dataDir, { recursive: true });
+  cpSync(join(released, "0.4.0-disks"), dataDir, { recursive: true });
   const readRoster = (file: string): { readonly identity: string; readonly term: number } =>
     JSON.parse(readFileSync(join(dataDir, file), "utf8").split("\n")[0]!).agreed.durable.roster;
   const files = readdirSync(dataDir);
@@ -93,7 +93,7 @@ test("Processes boot from files with agreed voters, and keep their cluster and t
 });
 
 test("Their logs, in which the voters change, are validated", async () => {
-  const { status, out, err } = await recorded(["validate", join(released, "sixth-logs")], { algorithms: registry });
+  const { status, out, err } = await recorded(["validate", join(released, "0.4.0-logs")], { algorithms: registry });
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain("raft-production: 4 boots, 74 steps");
   expect(out).toContain("led  web-0");
@@ -120,7 +120,7 @@ test("A process follows the leader of the stored frames, and stores the voters i
     storage,
   });
   onTestFinished(() => elector.close());
-  for (const [, ms, frame] of readFileSync(join(released, "sixth-frames.txt"), "utf8").matchAll(/^(\d+) (.+)/gm)) {
+  for (const [, ms, frame] of readFileSync(join(released, "0.4.0-frames.txt"), "utf8").matchAll(/^(\d+) (.+)/gm)) {
     await vi.advanceTimersByTimeAsync(startMs + Number(ms) - Date.now());
     listener!.receive(frame!);
   }

@@ -1,13 +1,13 @@
 /**
- * This version opens what the seventh release stores in formats that it adds or extends.
+ * Today's code opens what version 0.5.0 stores in formats that it adds or extends.
  *
  * | files | how they were made |
  * |---|---|
- * | `seventh-jobs.json` | What the job below gave to a store, with another name for the machine. Its first attempt died, and the second threw at 03:00:06. |
- * | `seventh-runner.json` | `storage` and `texts`: what runner 2 saved and received while it elected runner 1. `hosted`: a candidate that got a request for its vote during a write. |
- * | `seventh-ring-runner.json` | The same `storage` and `texts` for a token ring with the list `[2, 1]`. They name no order. |
- * | `seventh-copy.txt` | `new mine.ts --from raft`. `model/cli/copy/hosts.test.ts` checks it and runs it. |
- * | `seventh-logs` | web-0 led alone, restarted with a list of three, met a rival cluster, and led again after that had stopped. |
+ * | `0.5.0-jobs.json` | What the job below gave to a store, with another name for the machine. Its first attempt died, and the second threw at 03:00:06. |
+ * | `0.5.0-runner.json` | `storage` and `texts`: what runner 2 saved and received while it elected runner 1. `hosted`: a candidate that got a request for its vote during a write. |
+ * | `0.5.0-ring-runner.json` | The same `storage` and `texts` for a token ring with the list `[2, 1]`. They name no order. |
+ * | `0.5.0-copy.txt` | `new mine.ts --from raft`. `model/cli/copy/hosts.test.ts` checks it and runs it. |
+ * | `0.5.0-logs` | web-0 led alone, restarted with a list of three, met a rival cluster, and led again after that had stopped. |
  * | `failing-link.trace.json` | `check bully --crisis failing-link --claim at-most-one-leads --trace json --trace-out FILE`. `stored.test.ts` replays it. |
  * | `failing-link.checkpoint` | `check` with `--max-states 300`. `stored.test.ts` has the other options, and resumes it. |
  * | `further-rows.matrix.json` | `matrix` with the file in the test below, and `--update` |
@@ -33,8 +33,8 @@ import { snapshotIn } from "../../../model/web/play/run.ts";
 import type { Leadership } from "../../../spec/protocol.ts";
 
 const released = join(import.meta.dirname, "released");
-const jobs = JSON.parse(readFileSync(join(released, "seventh-jobs.json"), "utf8"));
-const runners = JSON.parse(readFileSync(join(released, "seventh-runner.json"), "utf8"));
+const jobs = JSON.parse(readFileSync(join(released, "0.5.0-jobs.json"), "utf8"));
+const runners = JSON.parse(readFileSync(join(released, "0.5.0-runner.json"), "utf8"));
 const job = { name: "fees", cron: "0 3 * * *", timeZone: "Europe/Berlin", retries: 3 };
 const slot = new Date("2025-03-01T02:00Z");
 
@@ -95,7 +95,7 @@ test("A runner votes for the sender of the stored texts, and follows it", async 
 });
 
 test("A runner whose storage names no order waits, and then follows a sender whose texts name none", async () => {
-  const { storage, texts } = JSON.parse(readFileSync(join(released, "seventh-ring-runner.json"), "utf8"));
+  const { storage, texts } = JSON.parse(readFileSync(join(released, "0.5.0-ring-runner.json"), "utf8"));
   const { incarnation } = JSON.parse(storage.split("\n")[0]);
   const reported: Leadership[] = [];
   const runner = createRunner({
@@ -126,7 +126,7 @@ test("A process that was stored during a write sends what it held, and answers w
 });
 
 test("Logs in which a rival comes and goes are validated", async () => {
-  const { status, out, err } = await recorded(["validate", join(released, "seventh-logs")], { algorithms: registry });
+  const { status, out, err } = await recorded(["validate", join(released, "0.5.0-logs")], { algorithms: registry });
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain("raft-production: 2 boots, 40 steps");
 });

@@ -1,4 +1,4 @@
-// A JavaScript program written against the first release. Its options come from the environment and from a
+// A JavaScript program written against version 0.1.0-79de08a. Its options come from the environment and from a
 // configuration with other keys. Do not change it: mend the package.
 import assert from "node:assert/strict";
 import { mkdtempSync } from "node:fs";

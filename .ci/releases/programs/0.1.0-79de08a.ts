@@ -1,4 +1,4 @@
-// A program written against the first release. `npm run test:releases` runs it with that release and with today's
+// A program written against version 0.1.0-79de08a. `npm run test:releases` runs it with that release and with today's
 // package, and `.ci/consumer` checks its types. Do not change it: mend the package.
 import assert from "node:assert/strict";
 import { atMostOneLeads, type Claim, type Cluster, type Crisis, majority, partition, type View } from "interregnum";

@@ -1,5 +1,5 @@
 /**
- * This version opens what the second release stored in formats that it added or extended.
+ * Today's code opens what version 0.1.0-6bd1388 stored in formats that it added or extended.
  *
  * | files | how they were made |
  * |---|---|

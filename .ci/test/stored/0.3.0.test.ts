@@ -1,11 +1,11 @@
 /**
- * This version opens what the fifth release stored in formats that it added or extended.
+ * Today's code opens what version 0.3.0 stored in formats that it added or extended.
  *
  * | files | how they were made |
  * |---|---|
- * | `fifth-jobs.json` | What `runOnce` gave to a store for a daily job that was five seconds late, with another name for the machine. |
+ * | `0.3.0-jobs.json` | What `runOnce` gave to a store for a daily job that was five seconds late, with another name for the machine. |
  * | `parts/late-messages.json`, `parts/fast-clock.json` | `walks ./slow.mjs --seeds 1 --walks 1 --json --shard 1/1`, with that crisis |
- * | `fifth-disks` | Three electors with default options, until one was elected. |
+ * | `0.3.0-disks` | Three electors with default options, until one was elected. |
  *
  * The records of `spread` are in `impl/hosts/store/spread/test/format.test.ts`. The rows of fences need servers, and are
  * in `impl/hosts/test/stores/fence/raise-fence.test.ts`.
@@ -21,7 +21,7 @@ import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 
 const released = join(import.meta.dirname, "released");
-const jobs = JSON.parse(readFileSync(join(released, "fifth-jobs.json"), "utf8"));
+const jobs = JSON.parse(readFileSync(join(released, "0.3.0-jobs.json"), "utf8"));
 
 test.each(["running", "done", "failed"])("The record of a late job that is %s keeps its slot", async (status) => {
   const store = new Memory();
@@ -36,7 +36,7 @@ test("Processes boot from files that name their voters, and go on from their ter
   tags: ["long", "gate"],
 }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
-  cpSync(join(released, "fifth-disks"), dataDir, { recursive: true });
+  cpSync(join(released, "0.3.0-disks"), dataDir, { recursive: true });
   const processes = Object.fromEntries((await freePorts(3)).map((port, i) => [i + 1, `127.0.0.1:${port}`]));
   // With this first epoch, a process that had not read its file would begin with term 1.
   const options = { processes, dataDir, tickMs: 50, firstEpoch: 0 };

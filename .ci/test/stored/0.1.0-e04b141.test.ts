@@ -1,6 +1,6 @@
 /**
- * This version opens what the third release stored in formats that it added. `npm run test:releases` lets that release
- * write a record into each of its new stores.
+ * Today's code opens what version 0.1.0-e04b141 stored in formats that it added. `npm run test:releases` lets that
+ * release write a record into each of its new stores.
  *
  * | files | how they were made |
  * |---|---|
