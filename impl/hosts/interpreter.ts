@@ -96,31 +96,49 @@ export interface Ask<V extends Vocabulary = Vocabulary> {
 
 /** A command for the host. */
 export type Command<V extends Vocabulary = Vocabulary> =
-  /** Replace the value on the disk by this one, and answer `written`. */
-  | { readonly type: "write"; readonly durable: V["Durable"] }
-  /** Send a message to this incarnation of its receiver (`null`: to any). */
   | {
+      /** Replace the value on the disk by this one, and answer `written`. */
+      readonly type: "write";
+      readonly durable: V["Durable"];
+    }
+  | {
+      /** Send a message to this incarnation of its receiver (`null`: to any). */
       readonly type: "send";
       readonly to: ProcessId;
       readonly incarnation: number | null;
       readonly message: V["Message"];
     }
-  /**
-   * Set a timer with a duration from `protocol.timers`, and answer `ring` with this number when it
-   * runs out. It replaces a timer with the same name.
-   */
-  | { readonly type: "arm"; readonly timer: V["Timer"]; readonly arming: number }
-  /** Stop a timer. */
-  | { readonly type: "disarm"; readonly timer: V["Timer"] }
-  /** Report to the user that the leader or its epoch has changed. */
-  | { readonly type: "tell"; readonly before: Leadership; readonly after: Leadership }
-  /** Count a message that was refused. */
-  | { readonly type: "refuse"; readonly from: ProcessId; readonly why: Refusal }
-  /**
-   * Log a step of the reducer. A `write` follows if the durable value has changed. `incarnation` is
-   * the sender's if a message was received, else `null`.
-   */
   | {
+      /**
+       * Set a timer with a duration from `protocol.timers`, and answer `ring` with this number when it
+       * runs out. It replaces a timer with the same name.
+       */
+      readonly type: "arm";
+      readonly timer: V["Timer"];
+      readonly arming: number;
+    }
+  | {
+      /** Stop a timer. */
+      readonly type: "disarm";
+      readonly timer: V["Timer"];
+    }
+  | {
+      /** Report to the user that the leader or its epoch has changed. */
+      readonly type: "tell";
+      readonly before: Leadership;
+      readonly after: Leadership;
+    }
+  | {
+      /** Count a message that was refused. */
+      readonly type: "refuse";
+      readonly from: ProcessId;
+      readonly why: Refusal;
+    }
+  | {
+      /**
+       * Log a step of the reducer. A `write` follows if the durable value has changed. `incarnation` is
+       * the sender's if a message was received, else `null`.
+       */
       readonly type: "took";
       readonly event: Event<V>;
       readonly effects: readonly Effect<V>[];

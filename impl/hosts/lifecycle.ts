@@ -50,37 +50,66 @@ export interface Life {
 export type LifeTimer = "grace" | "rest" | "decline" | "steady" | "vacancy" | "turn" | "offer";
 
 export type LifeEvent =
-  /** The algorithm says that this process leads in a new epoch, that another one leads, or that nobody does. */
-  | { readonly type: "elected" | "following" | "vacant"; readonly isDoubtful?: boolean }
-  /** The doubtful leader has shown that it is alive. */
-  | { readonly type: "confirmed" }
+  | {
+      /** The algorithm says that this process leads in a new epoch, that another one leads, or that nobody does. */
+      readonly type: "elected" | "following" | "vacant";
+      readonly isDoubtful?: boolean;
+    }
+  | {
+      /** The doubtful leader has shown that it is alive. */
+      readonly type: "confirmed";
+    }
   | { readonly type: "permit"; readonly mayLead: boolean }
-  /** A call of `withLeader` begins in this process. */
-  | { readonly type: "called" }
-  /** Such a call has ended within its limit. */
-  | { readonly type: "returned"; readonly wasAborted: boolean }
-  /** Another process has a reign: it does not only pass the lead on. */
-  | { readonly type: "served" }
-  /** The process takes no part for now, and so cannot know who leads. */
-  | { readonly type: "absent" }
+  | {
+      /** A call of `withLeader` begins in this process. */
+      readonly type: "called";
+    }
+  | {
+      /** Such a call has ended within its limit. */
+      readonly type: "returned";
+      readonly wasAborted: boolean;
+    }
+  | {
+      /** Another process has a reign: it does not only pass the lead on. */
+      readonly type: "served";
+    }
+  | {
+      /** The process takes no part for now, and so cannot know who leads. */
+      readonly type: "absent";
+    }
   | { readonly type: "resign" | "close" }
-  /** The host cannot wait for the work any longer. */
-  | { readonly type: "abandon" }
-  /** A work would like to run. The next unused number adds a work. */
-  | { readonly type: "start"; readonly work: number }
+  | {
+      /** The host cannot wait for the work any longer. */
+      readonly type: "abandon";
+    }
+  | {
+      /** A work would like to run. The next unused number adds a work. */
+      readonly type: "start";
+      readonly work: number;
+    }
   | { readonly type: "ended"; readonly work: number; readonly hasFailed: boolean }
   | { readonly type: "timeout"; readonly timer: LifeTimer };
 
 export type LifeEffect =
-  /** Begin a reign, and send `start` for each work. */
-  | { readonly type: "begin" }
-  /** End the reign, and abort its signal. */
-  | { readonly type: "end"; readonly reason: LossReason }
+  | {
+      /** Begin a reign, and send `start` for each work. */
+      readonly type: "begin";
+    }
+  | {
+      /** End the reign, and abort its signal. */
+      readonly type: "end";
+      readonly reason: LossReason;
+    }
   | { readonly type: "run"; readonly work: number }
-  /** Give back the lead; leave the election, and give back the lead if the process has it. */
-  | { readonly type: "release" | "leave" }
-  /** Stop or continue to compete for the lead, if the host can. */
-  | { readonly type: "abstain"; readonly abstains: boolean }
+  | {
+      /** Give back the lead; leave the election, and give back the lead if the process has it. */
+      readonly type: "release" | "leave";
+    }
+  | {
+      /** Stop or continue to compete for the lead, if the host can. */
+      readonly type: "abstain";
+      readonly abstains: boolean;
+    }
   | { readonly type: "arm" | "disarm"; readonly timer: LifeTimer }
   | { readonly type: "report"; readonly what: "stuck" | "stuck call" | "vacancy" };
 

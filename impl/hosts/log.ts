@@ -88,15 +88,19 @@ export interface EndEntry {
   readonly at: number;
 }
 
-/** The first entry of a log, without its time. */
+/**
+ * The first entry of a log, without its time.
+ *
+ * @param names - the names of the protocol and of the cluster
+ * @param values - the value from which the process boots, and the one on the disk; undefined if there is none
+ */
 export function bootEntry(
-  /** The names of the protocol and of the cluster. */
   names: Pick<BootEntry, "protocol" | "cluster">,
   { self: process, processes, parameters }: Cluster,
   incarnation: number,
-  /** The value from which the process boots, and the one on the disk; undefined if there is none. */
-  { durable, held }: { readonly durable: unknown; readonly held: unknown },
+  values: { readonly durable: unknown; readonly held: unknown },
 ): Omit<BootEntry, "at"> {
+  const { durable, held } = values;
   const about = { type: "boot", format: logFormat, ...names, process, processes, parameters, incarnation } as const;
   if (durable === undefined) return about;
   return durable === held ? { ...about, durable } : { ...about, durable, isRaised: true };

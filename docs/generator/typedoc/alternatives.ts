@@ -23,17 +23,18 @@ export function alternativesOf(
   comment: Alternative["comment"] = [],
 ): readonly Alternative[] {
   if (type === undefined) return [];
-  if (type.type === "union") {
-    return type.types.flatMap((part, i) => alternativesOf(part, type.elementSummaries?.[i] ?? comment));
-  }
+  if (type.type === "union") return type.types.flatMap((part) => alternativesOf(part, comment));
   if (type.type === "reference") {
     const { reflection } = type;
     if (!reflection?.isDeclaration()) return [plain(type.toString(), comment)];
     const about = reflection.comment?.summary ?? comment;
-    // The comment on a union is about all of its parts.
     if (reflection.kindOf(ReflectionKind.TypeAlias)) {
-      const isUnion = reflection.type?.type === "union";
-      return alternativesOf(reflection.type, isUnion ? [] : about);
+      if (reflection.type?.type !== "union") return alternativesOf(reflection.type, about);
+      // The comment on a union is about all of its parts. A text has no comment of its own, but a row in that one.
+      return alternativesOf(reflection.type).map((one) => ({
+        ...one,
+        comment: findRow(about, one.name) ?? one.comment,
+      }));
     }
     const all = toldApart(reflection.name, reflection.children);
     // What is said about several together is no text for each.
@@ -47,7 +48,7 @@ export function alternativesOf(
     }
   }
   if (type.type === "reflection" || type.type === "intersection") {
-    return toldApart(type.toString(), propertiesOf(type)).map((one) => ({ ...one, comment, declaration: undefined }));
+    return toldApart(type.toString(), propertiesOf(type), comment).map((one) => ({ ...one, declaration: undefined }));
   }
   if (type.type === "intrinsic" && type.name === "never") return [];
   if (type.type === "literal") return type.value === null ? [] : [plain(String(type.value), comment)];
@@ -59,17 +60,35 @@ function plain(name: string, comment: Alternative["comment"]): Alternative {
   return { name, properties: [], comment, declaration: undefined };
 }
 
-/** An alternative has the name that its first property of fixed texts has as its value: one for each such text. */
+/** The second cell of the row that begins with this name, in a table of a comment. */
+function findRow(comment: Alternative["comment"], name: string): Alternative["comment"] | undefined {
+  const start = comment.findIndex(({ text }, i) => text === `\`${name}\`` && comment[i - 1]?.text.endsWith("\n| "));
+  if (start < 0) return undefined;
+  const cell: CommentDisplayPart[] = [];
+  for (const part of comment.slice(start + 1)) {
+    const [text = "", nextRows] = part.text.replace(/^ \| /, "").split(/ \|$/m);
+    cell.push({ ...part, text });
+    if (nextRows !== undefined) break;
+  }
+  return cell;
+}
+
+/**
+ * An alternative has the name that its first property of fixed texts has as its value: one for each such text. It also
+ * has the comment of that property, if there is one.
+ */
 function toldApart(
   otherwise: string,
   all: readonly DeclarationReflection[] = [],
-): readonly Pick<Alternative, "name" | "properties">[] {
+  about: Alternative["comment"] = [],
+): readonly Omit<Alternative, "declaration">[] {
   for (const property of all) {
     const names = textsOf(property.type);
     const properties = all.filter((other) => other !== property);
-    if (names.length > 0) return names.map((name) => ({ name, properties }));
+    const comment = property.comment?.summary ?? about;
+    if (names.length > 0) return names.map((name) => ({ name, properties, comment }));
   }
-  return [{ name: otherwise, properties: all }];
+  return [{ name: otherwise, properties: all, comment: about }];
 }
 
 /** The properties of an object type, also where it may be `null` instead. */

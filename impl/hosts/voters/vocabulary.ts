@@ -108,17 +108,32 @@ export interface VotersState extends VotersDurable {
 
 /** What the host tells the reducer. */
 export type HostRequest =
-  /** A process has connected. */
-  | { readonly type: "connected"; readonly process: ProcessId }
+  | {
+      /** A process has connected. */
+      readonly type: "connected";
+      readonly process: ProcessId;
+    }
   | { readonly type: "disconnected"; readonly process: ProcessId }
-  /** A process that sends no reports counts the votes of these. */
-  | { readonly type: "fixedVoters"; readonly voters: readonly ProcessId[] }
-  /** The host has refused a connection, as `isStranger` told it to. */
-  | { readonly type: "stranger"; readonly meeting: Meeting }
-  /** The calls to and from a process have met no stranger for a while. */
-  | { readonly type: "strangerGone"; readonly process: ProcessId }
-  /** Another cluster may reach this epoch. Logs of version 0.4.0 have this in place of `stranger`. */
-  | { readonly type: "rival"; readonly epoch: number }
+  | {
+      /** A process that sends no reports counts the votes of these. */
+      readonly type: "fixedVoters";
+      readonly voters: readonly ProcessId[];
+    }
+  | {
+      /** The host has refused a connection, as `isStranger` told it to. */
+      readonly type: "stranger";
+      readonly meeting: Meeting;
+    }
+  | {
+      /** The calls to and from a process have met no stranger for a while. */
+      readonly type: "strangerGone";
+      readonly process: ProcessId;
+    }
+  | {
+      /** Another cluster may reach this epoch. Logs of version 0.4.0 have this in place of `stranger`. */
+      readonly type: "rival";
+      readonly epoch: number;
+    }
   | { readonly type: "clock"; readonly epoch: number }
   | { readonly type: "permit"; readonly mayLead: boolean };
 

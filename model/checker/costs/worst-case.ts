@@ -10,19 +10,29 @@ import type { Arrival, Currency } from "./options.ts";
 
 /** The worst case, and a run that has it. */
 export type WorstCase =
-  /** No run costs more than `most`, and one that takes `way` from its start costs as much. */
-  | { readonly kind: "exact"; readonly most: number; readonly start: CountingStart; readonly path: GraphPath }
-  /** There is no worst case: `cycle` costs something and can be taken any number of times. */
   | {
+      /** No run costs more than `most`, and one that takes `way` from its start costs as much. */
+      readonly kind: "exact";
+      readonly most: number;
+      readonly start: CountingStart;
+      readonly path: GraphPath;
+    }
+  | {
+      /** There is no worst case: `cycle` costs something and can be taken any number of times. */
       readonly kind: "unbounded";
       readonly start: CountingStart;
       readonly path: GraphPath;
       readonly cycle: GraphPath;
     }
-  /** States that were cut off by a bound or a limit may cost more than `seen`. */
-  | { readonly kind: "open"; readonly seen: number }
-  /** Counting never begins. */
-  | { readonly kind: "never" };
+  | {
+      /** States that were cut off by a bound or a limit may cost more than `seen`. */
+      readonly kind: "open";
+      readonly seen: number;
+    }
+  | {
+      /** Counting never begins. */
+      readonly kind: "never";
+    };
 
 /**
  * Finds the greatest cost of a run from a start of counting until it reaches a goal, or forever if

@@ -25,23 +25,34 @@ export type Action =
       readonly cause: "lost" | "down" | "cut";
     }
   | { readonly type: "tick" }
-  /** A tick passes although messages are in flight. */
-  | { readonly type: "lateTick" }
-  /** A tick passes for all processes but this one. */
-  | { readonly type: "missedTick"; readonly process: ProcessId }
-  /** A tick passes for this process alone. */
-  | { readonly type: "extraTick"; readonly process: ProcessId }
-  | { readonly type: "crash"; readonly process: ProcessId }
-  /** A crash in the middle of a step, after the first `sent` of its `of` messages were sent. */
   | {
+      /** A tick passes although messages are in flight. */
+      readonly type: "lateTick";
+    }
+  | {
+      /** A tick passes for all processes but this one. */
+      readonly type: "missedTick";
+      readonly process: ProcessId;
+    }
+  | {
+      /** A tick passes for this process alone. */
+      readonly type: "extraTick";
+      readonly process: ProcessId;
+    }
+  | { readonly type: "crash"; readonly process: ProcessId }
+  | {
+      /** A crash in the middle of a step, after the first `sent` of its `of` messages were sent. */
       readonly type: "tornStep";
       readonly process: ProcessId;
       readonly step: StepAction;
       readonly sent: number;
       readonly of: number;
     }
-  /** A crash after which the last write is missing from the disk. */
-  | { readonly type: "lostWrite"; readonly process: ProcessId }
+  | {
+      /** A crash after which the last write is missing from the disk. */
+      readonly type: "lostWrite";
+      readonly process: ProcessId;
+    }
   | {
       readonly type: "cut";
       readonly sides: readonly [readonly ProcessId[], readonly ProcessId[]];

@@ -12,21 +12,36 @@ export interface ChangRoberts extends Vocabulary {
 
 /** The state of a process. */
 export type ChangRobertsState =
-  /** It takes part, and has not seen a higher id. */
-  | { readonly role: "candidate" }
-  /** It has seen a higher id, or never took part, and does not know who is elected. */
-  | { readonly role: "lost" }
-  /** It knows which process is elected. */
-  | { readonly role: "following"; readonly leader: ProcessId }
-  /** Its own id has returned. */
-  | { readonly role: "elected" };
+  | {
+      /** It takes part, and has not seen a higher id. */
+      readonly role: "candidate";
+    }
+  | {
+      /** It has seen a higher id, or never took part, and does not know who is elected. */
+      readonly role: "lost";
+    }
+  | {
+      /** It knows which process is elected. */
+      readonly role: "following";
+      readonly leader: ProcessId;
+    }
+  | {
+      /** Its own id has returned. */
+      readonly role: "elected";
+    };
 
 /** The messages along the ring. */
 export type ChangRobertsMessage =
-  /** The id of a candidate, on its way round the ring. */
-  | { readonly type: "id"; readonly id: ProcessId }
-  /** The announcement of the elected process. */
-  | { readonly type: "elected"; readonly leader: ProcessId };
+  | {
+      /** The id of a candidate, on its way round the ring. */
+      readonly type: "id";
+      readonly id: ProcessId;
+    }
+  | {
+      /** The announcement of the elected process. */
+      readonly type: "elected";
+      readonly leader: ProcessId;
+    };
 
 /** The parameters of an election. */
 export interface ChangRobertsParameters {

@@ -19,22 +19,40 @@ export interface ItaiRodeh extends Vocabulary {
 
 /** The state of a process. */
 export type ItaiRodehState =
-  /** It is drawing an identity. `kept` are messages of this round that arrived too early. */
-  | { readonly role: "drawing"; readonly round: number; readonly kept: readonly IdentityMessage[] }
-  /** Its identity is travelling round the ring. */
-  | { readonly role: "active"; readonly round: number; readonly identity: number }
-  /** It has received a later round or a higher identity, and does not know which process is elected. */
-  | { readonly role: "passive" }
-  /** It knows how many places before it in the ring the elected process is. */
-  | { readonly role: "following"; readonly distance: number }
-  /** Its identity has returned, and was unique. */
-  | { readonly role: "elected" };
+  | {
+      /** It is drawing an identity. `kept` are messages of this round that arrived too early. */
+      readonly role: "drawing";
+      readonly round: number;
+      readonly kept: readonly IdentityMessage[];
+    }
+  | {
+      /** Its identity is travelling round the ring. */
+      readonly role: "active";
+      readonly round: number;
+      readonly identity: number;
+    }
+  | {
+      /** It has received a later round or a higher identity, and does not know which process is elected. */
+      readonly role: "passive";
+    }
+  | {
+      /** It knows how many places before it in the ring the elected process is. */
+      readonly role: "following";
+      readonly distance: number;
+    }
+  | {
+      /** Its identity has returned, and was unique. */
+      readonly role: "elected";
+    };
 
 /** The messages along the ring. */
 export type ItaiRodehMessage =
   | IdentityMessage
-  /** A process is elected. It is `hops` places before the receiver. */
-  | { readonly type: "elected"; readonly hops: number };
+  | {
+      /** A process is elected. It is `hops` places before the receiver. */
+      readonly type: "elected";
+      readonly hops: number;
+    };
 
 /** The identity of an active process. */
 export interface IdentityMessage {

@@ -55,38 +55,60 @@ export interface LeaseRenewing {
 
 /** The messages between the grantor and the candidates. */
 export type LeaseMessage =
-  /** Asks the grantor for the lease. `gone` is a holder that is known to be gone for good, if any. */
-  | { readonly type: "ask"; readonly gone: ProcessId | null }
-  /** Asks the grantor to extend the lease. `question` is the number of the renewal, if it differs from the epoch. */
-  | { readonly type: "renew"; readonly epoch: number; readonly question?: number }
-  /** Gives the lease back to the grantor. */
-  | { readonly type: "resign"; readonly epoch: number }
-  /** The grantor grants the lease, or extends it. Then `question` is that of the renewal. */
-  | { readonly type: "granted"; readonly epoch: number; readonly question?: number }
-  /** The grantor refuses, and says which process has the lease. */
-  | { readonly type: "refused"; readonly epoch: number; readonly holder: ProcessId | null };
+  | {
+      /** Asks the grantor for the lease. `gone` is a holder that is known to be gone for good, if any. */
+      readonly type: "ask";
+      readonly gone: ProcessId | null;
+    }
+  | {
+      /** Asks the grantor to extend the lease. `question` is the number of the renewal, if it differs from the epoch. */
+      readonly type: "renew";
+      readonly epoch: number;
+      readonly question?: number;
+    }
+  | {
+      /** Gives the lease back to the grantor. */
+      readonly type: "resign";
+      readonly epoch: number;
+    }
+  | {
+      /** The grantor grants the lease, or extends it. Then `question` is that of the renewal. */
+      readonly type: "granted";
+      readonly epoch: number;
+      readonly question?: number;
+    }
+  | {
+      /** The grantor refuses, and says which process has the lease. */
+      readonly type: "refused";
+      readonly epoch: number;
+      readonly holder: ProcessId | null;
+    };
 
-/** The timers. */
-export type LeaseTimer =
-  /** Grantor: the end of the lease, unless it is renewed. */
-  | "lease"
-  /** Leader: the end of its tenure. It is set when the leader sends the renewal that this tenure depends on. */
-  | "tenure"
-  /** The same for every second renewal, since the previous tenure continues until the answer arrives. */
-  | "extension"
-  /** Leader: when to renew the lease, or to repeat a renewal that was not answered. */
-  | "renewal"
-  /** Candidate that has asked for the lease: how long it waits for the answer. */
-  | "answer"
-  /** Candidate that was refused or not answered: when to ask again. */
-  | "patience";
+/**
+ * The timers.
+ *
+ * | timer | meaning |
+ * |---|---|
+ * | `lease` | Grantor: the end of the lease, unless it is renewed. |
+ * | `tenure` | Leader: the end of its tenure. It is set when the leader sends the renewal that this tenure depends on. |
+ * | `extension` | The same for every second renewal, since the previous tenure continues until the answer arrives. |
+ * | `renewal` | Leader: when to renew the lease, or to repeat a renewal that was not answered. |
+ * | `answer` | Candidate that has asked for the lease: how long it waits for the answer. |
+ * | `patience` | Candidate that was refused or not answered: when to ask again. |
+ */
+export type LeaseTimer = "lease" | "tenure" | "extension" | "renewal" | "answer" | "patience";
 
 /** The requests to a candidate. */
 export type LeaseRequest =
-  /** Stop leading. */
-  | { readonly type: "resign" }
-  /** `process` is gone and cannot come back, so no process has to wait for its lease to run out. */
-  | { readonly type: "gone"; readonly process: ProcessId };
+  | {
+      /** Stop leading. */
+      readonly type: "resign";
+    }
+  | {
+      /** `process` is gone and cannot come back, so no process has to wait for its lease to run out. */
+      readonly type: "gone";
+      readonly process: ProcessId;
+    };
 
 /** The vocabulary of the lease. */
 export interface Lease extends Vocabulary {

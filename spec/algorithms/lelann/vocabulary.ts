@@ -12,12 +12,20 @@ export interface LeLann extends Vocabulary {
 
 /** The state of a process. */
 export type LeLannState =
-  /** Its own id has not returned yet. `highest` is the highest id that it knows, its own included. */
-  | { readonly role: "collecting"; readonly highest: ProcessId }
-  /** It knows all ids, and another one is the highest. */
-  | { readonly role: "following"; readonly leader: ProcessId }
-  /** It knows all ids, and its own is the highest. */
-  | { readonly role: "elected" };
+  | {
+      /** Its own id has not returned yet. `highest` is the highest id that it knows, its own included. */
+      readonly role: "collecting";
+      readonly highest: ProcessId;
+    }
+  | {
+      /** It knows all ids, and another one is the highest. */
+      readonly role: "following";
+      readonly leader: ProcessId;
+    }
+  | {
+      /** It knows all ids, and its own is the highest. */
+      readonly role: "elected";
+    };
 
 /** The message along the ring: the id of a process, which travels all the way round. */
 export interface LeLannMessage {

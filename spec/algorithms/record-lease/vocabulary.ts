@@ -86,32 +86,42 @@ export interface RecordResting {
 
 /** The messages between the store and the candidates. */
 export type RecordLeaseMessage =
-  /** Asks for the record. */
-  | { readonly type: "read" }
-  /** Writes the record if it is still in the state `over`. */
-  | { readonly type: "write"; readonly over: RecordStamp; readonly epoch: number; readonly holder: ProcessId | null }
-  /** The record as it is: answers `read`, and a `write` that was refused. */
-  | { readonly type: "record"; readonly record: LeaseRecord }
-  /** The write over `over` was done, and this is the record now. */
-  | { readonly type: "written"; readonly over: RecordStamp; readonly record: LeaseRecord };
+  | {
+      /** Asks for the record. */
+      readonly type: "read";
+    }
+  | {
+      /** Writes the record if it is still in the state `over`. */
+      readonly type: "write";
+      readonly over: RecordStamp;
+      readonly epoch: number;
+      readonly holder: ProcessId | null;
+    }
+  | {
+      /** The record as it is: answers `read`, and a `write` that was refused. */
+      readonly type: "record";
+      readonly record: LeaseRecord;
+    }
+  | {
+      /** The write over `over` was done, and this is the record now. */
+      readonly type: "written";
+      readonly over: RecordStamp;
+      readonly record: LeaseRecord;
+    };
 
-/** The timers of a candidate and a leader. */
-export type RecordLeaseTimer =
-  /** When to contact the store again: to read, to renew, or to repeat a message that was not answered. */
-  | "beat"
-  /** How long the record must stay the same before another process takes it. */
-  | "lease"
-  /** The end of a tenure. It is set when the process sends the write that this tenure depends on. */
-  | "tenure"
-  /** The same for every second renewal, since the previous tenure continues until the answer arrives. */
-  | "extension"
-  /**
-   * How long a candidate trusts a record that it could not read again. It is not needed if the
-   * store never uses a version twice.
-   */
-  | "memory"
-  /** How long a process that has resigned leaves the record to others. */
-  | "rest";
+/**
+ * The timers of a candidate and a leader.
+ *
+ * | timer | meaning |
+ * |---|---|
+ * | `beat` | When to contact the store again: to read, to renew, or to repeat a message that was not answered. |
+ * | `lease` | How long the record must stay the same before another process takes it. |
+ * | `tenure` | The end of a tenure. It is set when the process sends the write that this tenure depends on. |
+ * | `extension` | The same for every second renewal, since the previous tenure continues until the answer arrives. |
+ * | `memory` | How long a candidate trusts a record that it could not read again. It is not needed if the store never uses a version twice. |
+ * | `rest` | How long a process that has resigned leaves the record to others. |
+ */
+export type RecordLeaseTimer = "beat" | "lease" | "tenure" | "extension" | "memory" | "rest";
 
 /** The vocabulary of the lease over a record. */
 export interface RecordLease extends Vocabulary {

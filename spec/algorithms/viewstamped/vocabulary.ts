@@ -74,18 +74,36 @@ export interface Answer {
 
 /** The messages between processes. */
 export type ViewstampedMessage =
-  /** The sender wants this view. */
-  | { readonly type: "StartViewChange"; readonly view: ViewNumber }
-  /** A majority wants this view, and this is the sender's log: to its primary. */
-  | ({ readonly type: "DoViewChange"; readonly view: ViewNumber; readonly lastNormal: ViewNumber } & Log)
-  /** The log of this view. The primary repeats it as its heartbeat. */
-  | ({ readonly type: "StartView"; readonly view: ViewNumber } & Log)
-  /** The sender has this number of operations of the view's log. */
-  | { readonly type: "PrepareOk"; readonly view: ViewNumber; readonly count: number }
-  /** The sender has lost its log. It asked for no later view than this one. */
-  | { readonly type: "Recovery"; readonly view: ViewNumber; readonly nonce: number }
-  /** The answer, with the log if the sender is the primary of this view. */
   | {
+      /** The sender wants this view. */
+      readonly type: "StartViewChange";
+      readonly view: ViewNumber;
+    }
+  | ({
+      /** A majority wants this view, and this is the sender's log: to its primary. */
+      readonly type: "DoViewChange";
+      readonly view: ViewNumber;
+      readonly lastNormal: ViewNumber;
+    } & Log)
+  | ({
+      /** The log of this view. The primary repeats it as its heartbeat. */
+      readonly type: "StartView";
+      readonly view: ViewNumber;
+    } & Log)
+  | {
+      /** The sender has this number of operations of the view's log. */
+      readonly type: "PrepareOk";
+      readonly view: ViewNumber;
+      readonly count: number;
+    }
+  | {
+      /** The sender has lost its log. It asked for no later view than this one. */
+      readonly type: "Recovery";
+      readonly view: ViewNumber;
+      readonly nonce: number;
+    }
+  | {
+      /** The answer, with the log if the sender is the primary of this view. */
       readonly type: "RecoveryResponse";
       readonly view: ViewNumber;
       readonly nonce: number;

@@ -48,24 +48,45 @@ export interface Once {
 /** `over` is the version that was known when the request was sent; `null` if there was no record. */
 export type OnceEvent =
   | { readonly type: "record"; readonly over: string | null; readonly record: StoredJob | null }
-  /** It `isLate` if the tenure of this write has run out before its answer. */
-  | { readonly type: "written"; readonly over: string | null; readonly record: StoredJob; readonly isLate: boolean }
-  /** A tick has passed, a lease, or the tenure of the last `extend`. The first tick begins the call. */
-  | { readonly type: "tick" | "lease" | "tenure" }
-  /** The program's signal has aborted or the run has reached its limit | the store has failed for too long. */
-  | { readonly type: "cancel" | "exhausted" }
-  /** The work has ignored the abort at its limit, and is given up. */
-  | { readonly type: "stuck" }
+  | {
+      /** It `isLate` if the tenure of this write has run out before its answer. */
+      readonly type: "written";
+      readonly over: string | null;
+      readonly record: StoredJob;
+      readonly isLate: boolean;
+    }
+  | {
+      /** A tick has passed, a lease, or the tenure of the last `extend`. The first tick begins the call. */
+      readonly type: "tick" | "lease" | "tenure";
+    }
+  | {
+      /** The program's signal has aborted or the run has reached its limit | the store has failed for too long. */
+      readonly type: "cancel" | "exhausted";
+    }
+  | {
+      /** The work has ignored the abort at its limit, and is given up. */
+      readonly type: "stuck";
+    }
   | { readonly type: "ended"; readonly hasFailed: boolean };
 
 export type OnceEffect =
   | { readonly type: "read"; readonly over: string | null }
-  /** If it is refused, read the record. */
-  | { readonly type: "write"; readonly over: string | null; readonly record: JobRecord }
-  /** Start the timer `lease` again | let the tenure be that of the write that was just answered | abort the signal. */
-  | { readonly type: "watch" | "extend" | "abort" }
-  /** If the `previous` run is still `running`, it counts as dead, and the call warns of that. */
-  | { readonly type: "start"; readonly epoch: number; readonly previous: JobRecord | null }
+  | {
+      /** If it is refused, read the record. */
+      readonly type: "write";
+      readonly over: string | null;
+      readonly record: JobRecord;
+    }
+  | {
+      /** Start the timer `lease` again | let the tenure be that of the write that was just answered | abort the signal. */
+      readonly type: "watch" | "extend" | "abort";
+    }
+  | {
+      /** If the `previous` run is still `running`, it counts as dead, and the call warns of that. */
+      readonly type: "start";
+      readonly epoch: number;
+      readonly previous: JobRecord | null;
+    }
   | { readonly type: "return"; readonly outcome: Outcome };
 
 /**

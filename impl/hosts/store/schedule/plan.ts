@@ -75,12 +75,18 @@ export type Action =
   | Announce
   | Pause
   | { readonly type: "sleep"; readonly until: number }
-  /** A run is under way, or has died. */
-  | { readonly type: "watch" }
-  /** The run of this process has failed, and the others get the time of a lease to repeat it. */
-  | { readonly type: "yield" }
-  /** The last run is for a time in the future. */
-  | { readonly type: "refuse" };
+  | {
+      /** A run is under way, or has died. */
+      readonly type: "watch";
+    }
+  | {
+      /** The run of this process has failed, and the others get the time of a lease to repeat it. */
+      readonly type: "yield";
+    }
+  | {
+      /** The last run is for a time in the future. */
+      readonly type: "refuse";
+    };
 
 export interface Plan {
   readonly action: Action;

@@ -37,17 +37,27 @@ export type RoundEvent =
 export type RoundRequest =
   | { readonly type: "read" }
   | { readonly type: "watch"; readonly seat: number }
-  /** Read this many seats, and further ones until a record is missing. */
-  | { readonly type: "survey"; readonly seats: number }
+  | {
+      /** Read this many seats, and further ones until a record is missing. */
+      readonly type: "survey";
+      readonly seats: number;
+    }
   | { readonly type: "gather"; readonly members: readonly Member[] }
-  /** Its answer is `end`. */
-  | { readonly type: "write"; readonly assignment: Assignment; readonly over: string | null };
+  | {
+      /** Its answer is `end`. */
+      readonly type: "write";
+      readonly assignment: Assignment;
+      readonly over: string | null;
+    };
 
 export type RoundEffect =
   | RoundRequest
   | { readonly type: "follow"; readonly assignment: Assignment }
-  /** Take the first of these seats that can be had; free all of them, if they have not changed. */
-  | { readonly type: "take" | "evict"; readonly places: readonly Place[] };
+  | {
+      /** Take the first of these seats that can be had; free all of them, if they have not changed. */
+      readonly type: "take" | "evict";
+      readonly places: readonly Place[];
+    };
 
 export type RoundStep = readonly [round: Round, ...effects: readonly RoundEffect[]];
 

@@ -29,8 +29,8 @@ export type Seat = { readonly phase: "none" } | Active;
 export type SeatEvent =
   | { readonly type: "take"; readonly lease: string; readonly places: readonly Place[] }
   | { readonly type: "tick" | "tenure" | "leave" }
-  /** The seat has a new version. A write `isInTime` if it has succeeded, and was answered within its tenure. */
   | {
+      /** The seat has a new version. A write `isInTime` if it has succeeded, and was answered within its tenure. */
       readonly type: "answer";
       readonly attempt: Attempt;
       readonly lease: string | null;
@@ -39,11 +39,17 @@ export type SeatEvent =
     };
 
 export type SeatEffect =
-  /** Write the lease, or free the seat. If the store refuses, read the seat for the answer. */
-  | { readonly type: "write"; readonly attempt: Attempt; readonly frees: boolean }
+  | {
+      /** Write the lease, or free the seat. If the store refuses, read the seat for the answer. */
+      readonly type: "write";
+      readonly attempt: Attempt;
+      readonly frees: boolean;
+    }
   | { readonly type: "seated"; readonly member: Member }
-  /** `extend` sets the tenure, counted from when the answered write was sent. */
-  | { readonly type: "extend" | "unseated" | "left" };
+  | {
+      /** `extend` sets the tenure, counted from when the answered write was sent. */
+      readonly type: "extend" | "unseated" | "left";
+    };
 
 export type SeatStep = readonly [seat: Seat, ...effects: readonly SeatEffect[]];
 

@@ -41,10 +41,15 @@ export type ShareEvent =
 export type ShareEffect =
   | { readonly type: "start"; readonly runs: readonly Run[] }
   | { readonly type: "abort"; readonly runs: readonly Run[]; readonly reason: LossReason }
-  /** Set the timer for `rested`; report that the work is stuck. */
-  | { readonly type: "rest" | "stuck"; readonly runs: readonly Run[] }
-  /** Free the seat. */
-  | { readonly type: "leave" };
+  | {
+      /** Set the timer for `rested`; report that the work is stuck. */
+      readonly type: "rest" | "stuck";
+      readonly runs: readonly Run[];
+    }
+  | {
+      /** Free the seat. */
+      readonly type: "leave";
+    };
 
 export type ShareStep = readonly [share: Share, ...effects: readonly ShareEffect[]];
 
