@@ -31,16 +31,35 @@ export interface Leadership {
  *
  * @example
  * ```ts
- * import type { Protocol } from "interregnum";
- * import { type Bully, bully } from "interregnum/bully";
+ * import { type Protocol, send, type Vocabulary } from "interregnum";
  *
- * const protocol: Protocol<Bully> = bully;
+ * interface Appointment extends Vocabulary {
+ *   readonly State: { readonly leader: number | null };
+ *   readonly Message: "I lead";
+ *   readonly Timer: never;
+ *   readonly Durable: null;
+ * }
+ *
+ * // Process 1 leads and tells the others. Nobody replaces it if it crashes.
+ * const appointment: Protocol<Appointment> = {
+ *   name: "appointment",
+ *   init: () => ({ leader: null }),
+ *   step: ({ self, processes }, state, event) => {
+ *     if (event.type === "receive") return [{ leader: event.from }];
+ *     if (event.type !== "start" || self !== 1) return [state];
+ *     const others = processes.filter((process) => process !== self);
+ *     return [{ leader: self }, ...others.map((to) => send(to, "I lead" as const))];
+ *   },
+ *   durable: () => null,
+ *   leadership: (_cluster, { leader }) => ({ leader }),
+ *   timers: () => ({}),
+ * };
+ *
  * const cluster = { self: 1, processes: [1, 2, 3], parameters: null };
- * const first = protocol.init(cluster);
- * const [next, ...effects] = protocol.step(cluster, first, { type: "start" });
+ * const [next, ...effects] = appointment.step(cluster, appointment.init(cluster), { type: "start" });
  *
- * next.role; // "candidate"
- * effects.map(({ type }) => type); // ["send", "send", "setTimer"]
+ * next.leader; // 1
+ * effects.map(({ type }) => type); // ["send", "send"]
  * ```
  */
 export interface Protocol<V extends Vocabulary = Vocabulary> {
