@@ -21,6 +21,17 @@ test("A line of a program knows its indentation, and plain text stays as it is",
   expect(decorateBlocks(block("text"))).toBe(block("text"));
 });
 
+test("The words of a trace are wrapped beside its lanes, and a table of verdicts is not wrapped", () => {
+  const block = (text: string): string => `<pre><code class="text">${text}\n</code>`;
+  expect(decorateBlocks(block("  11  │  ●  ║  process 2 times out    leads: 2, 3"))).toBe(
+    block(
+      '<span class="line" style="--hanging:15ch">  11  │  ●  ║  process 2 times out<span class="leaders">    leads: 2, 3</span></span>',
+    ),
+  );
+  const table = block("calm       ✓  ✓\npartition  ✗  ✓");
+  expect(decorateBlocks(table)).toBe(table);
+});
+
 test("The flag of a command is marked, so that it stays on one line", () => {
   const html = decorateBlocks('<pre><code class="sh"><span>check </span><span>--trace</span></code></pre>');
   expect(html).toContain('<span>check </span><span><span class="flag">--trace</span></span>');

@@ -15,7 +15,7 @@ import { rowsInOrder } from "../order.ts";
 import { documentAt } from "./files.ts";
 import { frontProgram, makeFrontPage } from "./front.ts";
 import { hasPagesForExports } from "./large-modules.ts";
-import { showInterface, showSharedExport } from "./members.ts";
+import { showInterface, showSharedExport, showSignatures } from "./members.ts";
 import { grouped, wayTo } from "./navigation.ts";
 
 class Context extends DefaultThemeRenderContext {
@@ -23,13 +23,22 @@ class Context extends DefaultThemeRenderContext {
     super(...given);
     const layout = this.defaultLayout;
     this.defaultLayout = (template, page) => inReadingOrder(layout(template, page));
-    const { member, memberDeclaration, moduleReflection } = this;
+    const { member, memberDeclaration, memberSignatures, memberSources, moduleReflection } = this;
     // TypeDoc expects neither of these on the page of a module, and would give both the type `any`.
     this.memberDeclaration = (reflection) => {
       if (reflection.isReference()) return showSharedExport(this, reflection);
       return reflection.kindOf(ReflectionKind.Interface)
         ? showInterface(this, reflection)
         : memberDeclaration(reflection);
+    };
+    this.memberSignatures = (reflection) =>
+      this.page.model.kindOf(ReflectionKind.Module)
+        ? showSignatures(reflection, memberSignatures)
+        : memberSignatures(reflection);
+    // On the page of a module, an interface says where it is defined, and its fields do not repeat that.
+    this.memberSources = (reflection) => {
+      const isField = reflection.kindOf(ReflectionKind.Property) && this.page.model.kindOf(ReflectionKind.Module);
+      return isField ? JSX.createElement(JSX.Fragment, null) : memberSources(reflection);
     };
     this.moduleReflection = (module) => {
       if (module.isProject() || hasPagesForExports(module)) return moduleReflection(module);
