@@ -97,7 +97,7 @@ export const reorderedMessages: Crisis = {
 /** Messages and timers can take any time, so a slow process looks like a crashed one. */
 export const slowNetwork: Crisis = {
   name: "slow network",
-  words: "messages take any time, timers run out at any moment",
+  words: "messages take any time, timers expire at any moment",
   hazards: ["asynchrony", "loss", "duplication", "reordering"],
   times: "any number of times",
 };
@@ -121,7 +121,7 @@ export const pausedProcess: Crisis = {
 /** The clock of a process is faster than those of the others. */
 export const fastClock: Crisis = {
   name: "fast clock",
-  words: "the timers of a process run out too early",
+  words: "the timers of a process expire too early",
   hazards: ["fast clock"],
   times: "any number of times",
 };

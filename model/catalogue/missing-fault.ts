@@ -62,7 +62,7 @@ export function findMissingFault(
   if (crisis === leaderCrash && crashing.every((process) => process === store))
     return { fault: "a crash of any process but the store", option };
   const isTemporary = crashes <= assumedRestarts;
-  if (isTemporary) return { fault: "a crash for good", option: restarts > 0 ? "--restarts" : "--amnesia" };
+  if (isTemporary) return { fault: "a permanent crash", option: restarts > 0 ? "--restarts" : "--amnesia" };
   const hitsOnlyFollowers = crisis === leaderCrash && sparesEveryLeader(model, scenario, search);
   return hitsOnlyFollowers ? { fault: "a crash of a leader", option } : undefined;
 }

@@ -49,7 +49,7 @@ ${lines.join("\n")}
 
 ## Each graph
 
-A square shows how the placements of one algorithm on one graph end. *One leads for good* means a stable leader. With *one leads again and again*, leaders come and go. In a *livelock*, some fair run goes on forever with no leader or with several. A *standstill* is a deadlock: a run stops with no leader or with several. A cross marks two leaders where the algorithm promises one, at a time or in each epoch.
+A square shows how the placements of one algorithm on one graph end. *One leader stays* means that one process leads permanently. Where *leaders come and go*, there is exactly one leader infinitely often. In a *livelock*, some fair run goes on forever with no leader or with several. A *standstill* is a deadlock: a run stops with no leader or with several. A cross marks two leaders where the algorithm promises one, at a time or in each epoch.
 
 ${sizes.map((nodes) => `![Who can elect on which connected graph of ${nodes} processes](connectivity/${nodes}.svg)\n\n[${nodes} processes, in full size](connectivity/${nodes}.svg)`).join("\n\n")}
 `;

@@ -11,8 +11,8 @@ const marks: readonly Mark[] = [...endings.filter((ending) => ending !== "open")
 
 /** How each of them looks, also in the key of the picture. */
 export const looks: Readonly<Record<Mark, { readonly mark: string; readonly words: string }>> = {
-  "for good": { mark: "good", words: "one leads for good" },
-  again: { mark: "again", words: "one leads again and again" },
+  "for good": { mark: "good", words: "one leader stays" },
+  again: { mark: "again", words: "leaders come and go" },
   livelock: { mark: "livelock", words: "livelock" },
   standstill: { mark: "standstill", words: "standstill" },
   nobody: { mark: "nobody", words: "nobody can lead" },

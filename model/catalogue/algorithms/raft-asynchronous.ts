@@ -22,7 +22,7 @@ export const raftAsynchronous: readonly Entry[] = [
   {
     id: "raft, timers that run out at any moment",
     algorithm: "raft",
-    title: "Raft whose timers run out at any moment, in whatever terms",
+    title: "Raft whose timers expire at any moment, for all terms",
     row: null,
     crisis: null,
     scenario: { ...calmScenario, network: "set", timing: "asynchronous", bounds: { spread: 1, inflight: 4 } },

@@ -20,7 +20,7 @@ export const raftProductionNonClaims: readonly NonClaim[] = [
   {
     entry: "raft-production (lease; a slow network)",
     claim: stale,
-    story: "If timers can run out at any moment, a lease guarantees nothing.",
+    story: "If timers can expire at any moment, a lease guarantees nothing.",
   },
   {
     entry: "raft-production (check-quorum alone; a partition)",

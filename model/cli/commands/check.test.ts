@@ -46,7 +46,7 @@ test("for a claim that becomes true for good, the report and the JSON say how so
   const args = ["check", "bully", "--crisis", "leader-crash"];
   const { out } = await recorded(args, { algorithms });
   expect(out.replace(/\s+/g, " ")).toContain(
-    "holds; true for good at most 4 ticks after the last fault, 3.0 on average",
+    "holds; permanently true at most 4 ticks after the last fault, 3.0 on average",
   );
   const { verdicts } = JSON.parse((await recorded([...args, "--json"], { algorithms })).out) as Exploration;
   expect(verdicts[0]?.liveness?.staysAfter).toEqual({ since: "last fault", worst: 4, mean: expect.closeTo(2.99, 2) });

@@ -530,7 +530,7 @@ function withholdPass(decision: Decision, missing: MissingFault | undefined): De
 
 function describePartlyPromised(claims: readonly Claim[]): readonly string[] {
   const names = quoteAll(claims.map(({ name }) => name));
-  return claims.length === 0 ? [] : [`Left out for ${names}: the runs in which the store stops for good.`];
+  return claims.length === 0 ? [] : [`Left out for ${names}: the runs in which the store stops permanently.`];
 }
 
 function checkedScenario(model: Model, scenario: Scenario): void {

@@ -134,11 +134,11 @@ export function remarkOn({ vacuous }: LivenessResult): string {
 /** How soon a claim becomes true for good, in words. */
 export function soonInWords({ since, worst, mean }: StaysAfter): string {
   const after = `after the ${since}`;
-  if (worst === 0) return `true for good before a tick passes ${after}`;
+  if (worst === 0) return `permanently true before a tick passes ${after}`;
   if (worst !== null) {
     const average = mean === null ? "" : `, ${mean.toFixed(1)} on average`;
-    return `true for good at most ${counted(worst, "tick")} ${after}${average}`;
+    return `permanently true at most ${counted(worst, "tick")} ${after}${average}`;
   }
   const average = mean === null ? "" : `${mean.toFixed(1)} ticks `;
-  return `true for good ${average}${after}${mean === null ? "" : " on average"}, without an upper limit`;
+  return `permanently true ${average}${after}${mean === null ? "" : " on average"}, without an upper limit`;
 }

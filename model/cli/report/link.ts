@@ -99,7 +99,7 @@ function describeEvent({ happening, ids }: LocalDifference): string {
     const { from, message } = happening.letter;
     return `${who} ${happening.type}s ${JSON.stringify(message)} from process ${ids[from]}`;
   }
-  if ("timer" in happening) return `the timer ${happening.timer} of ${who} runs out`;
+  if ("timer" in happening) return `the timer ${happening.timer} of ${who} expires`;
   if ("request" in happening) return `${who} gets the request ${JSON.stringify(happening.request)}`;
   if ("state" in happening) return `the link varies the state of ${who}`;
   return { start: `${who} starts`, crash: `${who} crashes, and keeps its disk`, tick: "a tick passes" }[happening.type];

@@ -481,13 +481,13 @@ const onOneLine = (text: string): string => text.replace(/\s+/g, " ");
 test.each<[StaysAfter, string]>([
   [
     { since: "last fault", worst: 6, mean: 3.4142 },
-    "true for good at most 6 ticks after the last fault, 3.4 on average",
+    "permanently true at most 6 ticks after the last fault, 3.4 on average",
   ],
-  [{ since: "start", worst: 1, mean: null }, "true for good at most 1 tick after the start"],
-  [{ since: "last fault", worst: 0, mean: null }, "true for good before a tick passes after the last fault"],
+  [{ since: "start", worst: 1, mean: null }, "permanently true at most 1 tick after the start"],
+  [{ since: "last fault", worst: 0, mean: null }, "permanently true before a tick passes after the last fault"],
   [
     { since: "last fault", worst: null, mean: 12 },
-    "true for good 12.0 ticks after the last fault on average, without an upper limit",
+    "permanently true 12.0 ticks after the last fault on average, without an upper limit",
   ],
 ])("a claim that becomes true for good says how soon: %j", (staysAfter, words) => {
   const liveness = { fairness: null, almostSurely: false, vacuous: null, staysAfter, states: 1, edges: 1 };

@@ -187,7 +187,7 @@ function describeGap(under: readonly Crisis[], scenario: Scenario): string {
   if (under.some((crisis) => covers(crisis, { hazards, times })))
     return under.some(({ name }) => name === storeCrash.name)
       ? "promised only for a crash of the store"
-      : "not promised if the store stops for good";
+      : "not promised if the store stops permanently";
   return isCovered
     ? `promised for one fault, not for ${times}`
     : `not promised under ${listed(hazards.map(name))} together`;

@@ -78,7 +78,7 @@ export const forgottenVotes: readonly Exhibit[] = [
     title: "A leader clears its vote when it steps down",
     story: [
       "A leader that no longer hears from a majority steps down without a change of term. The code uses the same function as for a later term, which clears the vote. The former leader can then vote for another candidate, and the term can have two leaders.",
-      "This package's leader steps down only when it sees a later term. For this exhibit, it is first changed to step down when its heartbeat timer runs out, and to keep its vote.",
+      "This package's leader steps down only when it sees a later term. For this exhibit, it is first changed to step down when its heartbeat timer expires, and to keep its vote.",
     ],
     seen: [
       {

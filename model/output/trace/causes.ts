@@ -243,7 +243,7 @@ export function whyInWords({ action: done, before, sentIn, since, dueSince, narr
     case "timeout": {
       const set = `set ${at(since)}`;
       const ticks = processIn(before, action.process).timers[action.timer];
-      if (ticks === null) return `${set}; it may run out at any moment`;
+      if (ticks === null) return `${set}; it may expire at any moment`;
       return dueSince === undefined || dueSince === since ? set : `${set}, due ${from(dueSince)}`;
     }
     case "restart":

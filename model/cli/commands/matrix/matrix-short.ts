@@ -44,7 +44,7 @@ const safetyLegend = [
   "two: not safe. ( ): not promised; more faults may break it. ≤: limited search.",
 ];
 
-const recoveryLegend = "✓: one leads for good. loops: may elect forever. stuck: never one leader again.";
+const recoveryLegend = "✓: one leader stays. loops: may elect forever. stuck: never one leader again.";
 
 const slowNetworkNote =
   "slow network: unlimited delay, so every timeout can depose a working leader. For a delay that ends, see late messages.";
