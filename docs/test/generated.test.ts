@@ -130,8 +130,30 @@ test("The opening of a page on an algorithm without epochs does not speak of the
 test("The opening on Raft says what holds in a partition", async () => {
   const page = (await getPages()).get("invariants/raft.md")!;
   expect(/^- \*\*Network partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
-    `"- **Network partition** (1 partition): Two processes can lead at once, but in different terms, so a fencing token can tell them apart. The minority cannot elect a leader on its own. Holds: [one leader per term](#one-leader-per-epoch) (proved) and 4 more promises. After it heals, one process leads permanently."`,
+    `"- **Network partition** (1 partition): Two processes can lead at once, but in different terms, so a fencing token can tell them apart. The minority cannot elect a leader on its own. Holds: [one leader per term](#one-leader-per-epoch) (proved) and 4 more promises. After the partition heals, one process leads permanently."`,
   );
+});
+
+test("The opening explains the term and the fencing token before it uses them", async () => {
+  const [, introduction] = /^## Promises\n\n(.*)/m.exec((await getPages()).get("invariants/raft.md")!)!;
+  expect(introduction).toContain("[term](../concepts/glossary.md#epoch-term-ballot-view) (epoch) is");
+  expect(introduction).toContain("[fencing token](../concepts/glossary.md#fencing-token) is");
+});
+
+test("The legend of a table of faults explains only marks of that table", async () => {
+  const all = [...(await getPages())].flatMap(([file, page]) =>
+    [...page.matchAll(/((?:^\| fault \| \[.*\n(?:\|.*\n)+\n)+)((?:- .*\n)*)/gm)].map((found) => ({ file, found })),
+  );
+  expect(all.length).toBeGreaterThan(20);
+  for (const { file, found } of all) {
+    const cells = found[1]!.replaceAll(/^\| fault .*/gm, "");
+    const marks = [...found[2]!.matchAll(/^- \*\*(\(|[^*]+)/gm)].map(([, mark]) => mark!);
+    expect(marks, file).not.toEqual([]);
+    expect(
+      marks.filter((mark) => !cells.includes(mark)),
+      file,
+    ).toEqual([]);
+  }
 });
 
 test("A line of the opening names the amount of its fault, and says if its answer is proved or not promised", async () => {

@@ -27,7 +27,6 @@ export function readElection(row: Row): Election {
     answers,
     recoveryLink: "../concepts/matrix.md",
     epoch: nameEpoch(row),
-    hasStore: row.model.store !== undefined,
     lacksMutualExclusion: !row.model.claims.some(({ name }) => name === atMostOneLeads().name),
   };
 }

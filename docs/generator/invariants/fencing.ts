@@ -15,7 +15,7 @@ import { explainClaims, readAll } from "./host-model.ts";
 import { origin } from "./subjects.ts";
 
 const opening = [
-  "An election cannot stop an old leader from writing to your data (the protected resource). A *fence* can: it is the highest epoch (fencing token) that a leader has written there.",
+  "An election cannot stop an old leader from writing to your data (the protected resource). A *fence* can: it is the highest [epoch](../concepts/glossary.md#epoch-term-ballot-view) (the number of an election) that a leader has written there. The epoch thus serves as a [fencing token](../concepts/glossary.md#fencing-token).",
   "[How to use it in a program](../production/guarantees.md#protect-your-data) · [How to read this page](README.md#how-to-read-a-page)",
 ];
 
@@ -51,6 +51,7 @@ export async function gatherFencing(counterexamples: Counterexamples): Promise<S
     origin,
     opening,
     argument,
+    cast: "namely two candidates, the store of their lease, and your data",
     hasSecondPage: true,
     claims,
     examples,

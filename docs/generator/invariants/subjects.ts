@@ -5,6 +5,7 @@ import { addReason, findReasons } from "../../../model/catalogue/reasons.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { withWitnesses } from "../../../model/checker/index.ts";
 import { exhibits } from "../../../model/museum/index.ts";
+import { describeCast } from "../../../model/output/pages/common-faults.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
 import { placeClaims } from "../../../model/output/pages/page.ts";
 import { type FindPredicate, indexPredicates } from "../../../model/output/pages/predicates.ts";
@@ -28,7 +29,7 @@ import { readElection } from "./election.ts";
 import { lessons } from "./lessons/index.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { addMajorities } from "./majorities.ts";
-import { inOwnWords, place } from "./placement.ts";
+import { formerPlaces, inOwnWords, place } from "./placement.ts";
 import { describeProof, writeProofs } from "./proofs.ts";
 import { addRecovery } from "./recovery.ts";
 import { listDeclarations } from "./reducer-source.ts";
@@ -92,7 +93,10 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
       ...(others.length === 0 ? [] : [`${describeParameters(row)} For other parameters, see ${links}.`]),
     ],
     election: readElection(row),
+    cast: describeCast(row.model),
+    glossary: "../concepts/glossary.md",
     hasSecondPage: true,
+    formerPlaces: formerPlaces[row.id],
     terms: Object.assign({}, ...[...others, row].map(({ id }) => findReasons(id)?.terms)),
     appendix: writeProofs(row),
     draw: drawSequence,

@@ -12,7 +12,7 @@ import { explainClaims, readAll } from "./host-model.ts";
 import { origin } from "./subjects.ts";
 
 const opening = [
-  "During a rollout, the processes of a cluster have different lists of members. If each counted votes by its own list, two groups could each have a majority. This page shows how the host between processes changes the membership safely.",
+  "During a rollout, the processes of a cluster have different lists of members. If each counted votes by its own list, two groups could each have a majority. This page shows how the host between processes changes the membership safely. An [epoch](../concepts/glossary.md#epoch-term-ballot-view) (term) is the number of an election.",
   "[How to change the processes](../reference/hosts/processes.md#change-the-processes) · [How to read this page](README.md#how-to-read-a-page)",
 ];
 

@@ -38,6 +38,8 @@ export interface Found {
   readonly recovery: readonly string[] | undefined;
   /** The answers of `matrix`; `undefined` if the protocol is no election. */
   readonly answers: readonly FaultAnswers[] | undefined;
+  /** Whether the epoch of a process was seen to rise. */
+  readonly hasEpochs: boolean;
   /** Which results are missing because of an interruption, as sentences. */
   readonly gaps: readonly string[];
   /** What the searches left out, as sentences. */
@@ -113,11 +115,13 @@ export async function exploreForPage(
       : []),
     ...(open.length > 0 ? [`The search for recovery was interrupted under: ${open.join(", ")}.`] : []),
   ];
+  const changes = joinChanges(decided.flatMap((one) => one.changes));
   return {
     claims,
     faults,
     recovery: elects ? writeRecovery(decided, question) : undefined,
     answers: elects ? listAnswers(decided, question) : undefined,
+    hasEpochs: raisesEpoch(changes),
     gaps,
     leftOut: [
       ...refusals,
@@ -126,7 +130,7 @@ export async function exploreForPage(
         decided.flatMap(({ answer }) => answer.recovery?.exploration ?? []),
       ),
     ],
-    roles: drawRoles(joinChanges(decided.flatMap(({ changes }) => changes))),
+    roles: drawRoles(changes),
   };
 }
 
@@ -142,6 +146,10 @@ function listClaims(model: Model): readonly Claim[] {
     );
   }
   return claims;
+}
+
+function raisesEpoch(changes: readonly Change[]): boolean {
+  return changes.some(({ causes }) => causes.some(({ isNewEpoch }) => isNewEpoch));
 }
 
 /** A diagram with more roles, or an arrow with more events, cannot be read. */
@@ -164,7 +172,7 @@ function drawRoles(seen: readonly Change[]): Found["roles"] {
   const signs = [
     "A process starts at the dot, also after a crash.",
     ...(changes.some(({ to }) => to.leads) ? ["It leads in a filled role."] : []),
-    ...(changes.some(({ causes }) => causes.some(({ isNewEpoch }) => isNewEpoch)) ? ["↑: its epoch rises."] : []),
+    ...(raisesEpoch(changes) ? ["↑: its epoch rises."] : []),
     ...(isMerged ? [`The states name more than ${mostRoles} roles, so these are merged.`] : []),
   ];
   return {

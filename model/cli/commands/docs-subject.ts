@@ -15,6 +15,7 @@ import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
 import { isCutWithRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
 import { formatMark } from "../../matrix/marks.ts";
+import { describeCast } from "../../output/pages/common-faults.ts";
 import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
@@ -41,7 +42,7 @@ import { origin } from "./docs-files.ts";
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
-  { claims: given, faults, recovery, answers, gaps, leftOut }: Found,
+  { claims: given, faults, recovery, answers, hasEpochs, gaps, leftOut }: Found,
   { file, directory }: { readonly file: string; readonly directory: string },
 ): Subject {
   const { name, isBuiltIn } = protocol;
@@ -79,7 +80,6 @@ export function gatherSubject(
     return found.sort((a, b) => a.effort - b.effort)[0];
   };
   const { parameters } = faults[0]!.decision;
-  const hasTerms = explored.some(({ hasAllTerms, relativeEpochs }) => hasAllTerms || relativeEpochs);
   return {
     ...{ file, origin, explored, recovery, title: name },
     opening: [
@@ -92,9 +92,9 @@ export function gatherSubject(
     election: answers && {
       answers,
       recoveryLink: "#recovery-from-faults",
-      epoch: hasTerms ? "term" : undefined,
-      hasStore: protocol.model.store !== undefined,
+      epoch: hasEpochs ? "term" : undefined,
     },
+    cast: describeCast(protocol.model),
     leftOut: leftOut.map(escapeText),
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")

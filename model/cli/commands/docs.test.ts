@@ -36,9 +36,9 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(page.split(/^## /m)[1]).toMatchInlineSnapshot(`
     "Promises
 
-    The model checker found this for a new cluster of 3 processes. More or longer faults can do more harm.
+    The model checker found this for a new cluster of 3 processes. More or longer faults can do more harm. A *fencing token* is a number that lets your data refuse an old leader's writes.
 
-    - **Network partition** (1 partition): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). After it heals, there may never be exactly one leader again.
+    - **Network partition** (1 partition): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). After the partition heals, there may never be exactly one leader again.
     - **Crash-recovery** (*crash and return*: 1 crash, 1 restart): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
     - **Pause** (*paused process*: 3 missed ticks): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, one process leads permanently.
     - **Disk loss** (*amnesia*: 1 crash, 1 restart with an empty disk): There can be two leaders (split brain), and no fencing token protects your data. Violated, and not promised here: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
@@ -221,6 +221,13 @@ test("The results say how late the messages are", { tags: ["long", "gate"] }, as
 test("The opening names the faults that options add to a scenario", { tags: "long" }, async () => {
   const page = await document("twice", guide, "--crisis", "partition", "--crashes", "2", "--nodes", "2");
   expect(page).toContain("- **Network partition** (2 crashes, 1 partition):");
+});
+
+test("A bound does not change what the opening calls the terms", { tags: "long" }, async () => {
+  const raft = 'export { raftModel as default } from "interregnum/raft/model";';
+  const page = await document("bounded", raft, "--crisis", "partition", "--bound", "state.term=2");
+  expect(page).toContain("A *term* (epoch) is the number of an election.");
+  expect(page).toContain("but in different terms");
 });
 
 /** Process 1 leads whenever it runs. */

@@ -7,6 +7,7 @@
  */
 import { isLiveness } from "../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
+import type { Model } from "../../../spec/model.ts";
 import { counted, listed } from "../text/words.ts";
 import { writeList } from "./markdown.ts";
 import { listBudgets, listLuckyFaults } from "./premises.ts";
@@ -33,12 +34,18 @@ const commonFaults: Readonly<Record<string, string>> = {
 
 const mutualExclusion = atMostOneLeads().name;
 
+/** What the opening says about the processes of a model; `undefined` if they are all candidates. */
+export function describeCast({ store }: Pick<Model, "store">): string | undefined {
+  return store === undefined ? undefined : "one of which is the store";
+}
+
 /** Markdown: a line for each of these faults that was explored, below a sentence on their scenarios. */
 export function summarizeCommonFaults(
   promises: readonly Explained[],
-  { explored, election }: Subject,
+  subject: Subject,
   linkTo: LinkTo,
 ): readonly string[] {
+  const { explored, election, cast } = subject;
   const rows = Object.keys(commonFaults).flatMap(
     (fault) => explored.find(({ name, isFault }) => isFault && name === fault) ?? [],
   );
@@ -58,10 +65,28 @@ export function summarizeCommonFaults(
   });
   if (items.length === 0) return [];
   const processes = counted(rows[0]!.scenario.nodes, "process", "processes");
-  const store = election?.hasStore === true ? ", one of which is the store" : "";
+  const cluster = cast === undefined ? processes : `${processes}, ${cast}`;
+  const list = writeList(items);
+  const introduction = [
+    `The model checker found this for a new cluster of ${cluster}. More or longer faults can do more harm.`,
+    ...explainTerms(list, subject),
+  ];
+  return [introduction.join(" "), list];
+}
+
+/** Markdown: a sentence for each technical term in these lines that a new reader may not know. */
+function explainTerms(lines: string, { election, glossary }: Subject): readonly string[] {
+  if (election === undefined) return [];
+  const { epoch = "epoch" } = election;
+  const isUsed = (word: string): boolean => new RegExp(`\\b${word}s?\\b`).test(lines.replaceAll(/\]\(.*?\)/g, ""));
+  const mark = (word: string, place: string): string =>
+    glossary === undefined ? `*${word}*` : `[${word}](${glossary}#${place})`;
+  const term = mark(epoch, "epoch-term-ballot-view");
+  const named = { epoch: `An ${term} (term)`, term: `A ${term} (epoch)` }[epoch] ?? `A ${term}`;
+  const token = mark("fencing token", "fencing-token");
   return [
-    `The model checker found this for a new cluster of ${processes}${store}. More or longer faults can do more harm.`,
-    writeList(items),
+    ...(isUsed(epoch) ? [`${named} is the number of an election.`] : []),
+    ...(isUsed("fencing token") ? [`A ${token} is a number that lets your data refuse an old leader's writes.`] : []),
   ];
 }
 
@@ -108,7 +133,8 @@ function describeHolding(results: readonly PromiseResult[]): readonly string[] {
     finding.verdict === "holds within bounds" && finding.isProved !== true;
   const evidence = first.finding.isProved === true ? " (proved)" : isBounded(first) ? " (within bounds)" : "";
   const bounded = others.filter(isBounded).length;
-  const more = ` and ${counted(others.length, "more promise")}${bounded === 0 ? "" : ` (${bounded} within bounds)`}`;
+  const limit = bounded === others.length ? " (within bounds)" : ` (${bounded} within bounds)`;
+  const more = ` and ${counted(others.length, "more promise")}${bounded === 0 ? "" : limit}`;
   return [`Holds: ${first.link}${evidence}${others.length === 0 ? "" : more}.`];
 }
 
@@ -141,16 +167,18 @@ function describeLeaders(answer: Answer, row: Explored, { epoch = "epoch", lacks
 }
 
 function describeRecovery(answer: Answer, { name, scenario }: Explored, { epoch }: Election): string {
-  const later = name === "partition" ? "After it heals" : "Afterwards";
+  const later = name === "partition" ? "After the partition heals" : "Afterwards";
   if (answer.word === "loops") return `${later}, elections can go on forever (livelock).`;
   if (answer.word === "stuck") return `${later}, there may never be exactly one leader again.`;
   if (answer.word === "refused")
-    return `${later}, the only leader may have an old epoch, so a fence refuses all writes.`;
+    return `${later}, the only leader may have an old ${epoch ?? "epoch"}, so your data refuses all its writes.`;
   if (answer.word === "may loop") return "Recovery is undecided, but a long run suggests a livelock.";
   if (answer.word !== "recovers") return "Recovery is undecided.";
   // A new cluster has no high epoch to lose.
   const mayForget = epoch !== undefined && scenario.amnesia > 0;
-  const warning = mayForget ? ` In an older cluster, a fence may refuse it if the latest ${epoch} was lost.` : "";
+  const warning = mayForget
+    ? ` In an older cluster, your data may refuse that leader if the latest ${epoch} was lost.`
+    : "";
   return `${later}, one process leads permanently${qualify(answer)}.${warning}`;
 }
 

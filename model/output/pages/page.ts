@@ -4,14 +4,14 @@ import { claimInWords, nameClaim } from "../text/claims.ts";
 import { plainName } from "../text/words.ts";
 import { type Book, hasFormula, writeClaim } from "./claim.ts";
 import { escapeText, makePlace, writeFolded, writeHeading } from "./markdown.ts";
-import { explainFaults, explainFormulas, explainMarks } from "./notation.ts";
+import { explainFaults, explainFormulas } from "./notation.ts";
 import { drawArgument } from "./pictures/argument.ts";
 import { writePremises } from "./premises.ts";
 import { nameInFull, writePromises } from "./promises.ts";
 import { restsOn } from "./reason.ts";
-import { describeResults, listColumns, scenarioWords, writeExamples, writeResults, writeScenarios } from "./results.ts";
+import { describeResults, scenarioWords, writeExamples, writeResults, writeScenarios } from "./results.ts";
 import { type Aside, linkPages, writeAsides } from "./second-page.ts";
-import { type Explained, type LinkTo, listResults, type Subject, type Variant } from "./subject.ts";
+import type { Explained, LinkTo, Subject, Variant } from "./subject.ts";
 
 /** The places of the sections that are not about a claim. */
 const ownPlaces =
@@ -70,7 +70,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
   if (subject.hasSecondPage !== true)
     return new Map([[`${file}.md`, join([...main, ...details, ...writeNotation(subject)])], ...pictures]);
 
-  const sections: readonly Aside[] = [
+  const current: readonly Aside[] = [
     ...asides.map((one) => {
       const [place, ...inner] = listPlaces(one);
       return { place: place!, inner, title: escapeText(nameInFull(one)) };
@@ -80,6 +80,10 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
       .filter((title) => details.includes(`## ${title}`))
       .map((title) => ({ title, place: plainName(title) })),
   ];
+  const sections = current.map(({ inner = [], ...section }) => {
+    const former = subject.formerPlaces?.[section.place] ?? [];
+    return { ...section, inner: [...inner, ...former] };
+  });
   const first = [...main, ...writeAsides(sections), ...writeNotation(subject)];
   const second = [
     subject.origin,
@@ -116,20 +120,11 @@ function writeDependencies({ file, claims }: Subject, book: Book): readonly stri
   ];
 }
 
-/** Markdown: the section with the table of all claims under all faults. Its legend also serves the variants. */
+/** Markdown: the section with the table of all claims under all faults. */
 function writeFaults(subject: Subject, linkTo: LinkTo): readonly string[] {
-  const { claims, explored, variants = [] } = subject;
+  const { claims, explored } = subject;
   if (claims.length === 0) return [];
-  const findings = [subject, ...variants]
-    .flatMap((one) => listColumns(one).flatMap(({ claim }) => listResults(one.explored, claim.name)))
-    .flatMap(({ explored, finding }) => (explored.isFault ? finding : []));
-  return [
-    "## Results",
-    describeResults(subject),
-    ...writeResults(subject, linkTo),
-    explainMarks(findings),
-    ...explainFaults(explored),
-  ];
+  return ["## Results", describeResults(subject), ...writeResults(subject, linkTo), ...explainFaults(explored)];
 }
 
 function writeNotation({ claims, examples, terms, variants = [] }: Subject): readonly string[] {

@@ -6,7 +6,7 @@ import { reasonInWords } from "../text/not-tested.ts";
 import { counted, grouped, listed } from "../text/words.ts";
 import { hasFormula } from "./claim.ts";
 import { capitalize, escapeText, writeCode, writeFolded, writeList, writeTable } from "./markdown.ts";
-import { markFinding } from "./notation.ts";
+import { explainMarks, markFinding } from "./notation.ts";
 import { listConditions } from "./premises.ts";
 import { writeReason } from "./reason.ts";
 import { type Explored, type LinkTo, listResults, type Result, type Subject } from "./subject.ts";
@@ -40,7 +40,7 @@ function isManual({ claims }: Pick<Results, "claims">): boolean {
 /** A table with more claims is too wide for a page. */
 const mostColumns = 7;
 
-/** The matrix of faults and claims. In the manual, a claim that no row tests has a sentence instead of a column. */
+/** The matrix of faults and claims, with its legend. In the manual, a claim that no row tests has a sentence instead of a column. */
 export function writeResults({ claims, explored }: Results, linkTo: LinkTo): readonly string[] {
   const faults = explored.filter(({ isFault }) => isFault);
   const untested = listUntestedByFaults({ claims, explored });
@@ -68,11 +68,12 @@ export function writeResults({ claims, explored }: Results, linkTo: LinkTo): rea
       ? note
       : `${note} It is tested and holds in [${counted(held, "further scenario")}](#further-scenarios).`;
   });
-  return [...tables, ...notes];
+  const findings = decided.flatMap(({ name }) => listResults(faults, name)).map(({ finding }) => finding);
+  return [...tables, ...(findings.length === 0 ? [] : [explainMarks(findings)]), ...notes];
 }
 
 /** The claims that the table of results may show. */
-export function listColumns(results: Results): Results["claims"] {
+function listColumns(results: Results): Results["claims"] {
   const dropped = isManual(results) ? listUntestedByFaults(results) : [];
   return results.claims.filter((one) => !dropped.includes(one));
 }

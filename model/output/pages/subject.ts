@@ -151,8 +151,6 @@ export interface FaultAnswers {
 /** What the crisis matrix says about a protocol that has leaders. */
 export interface Election {
   readonly answers: readonly FaultAnswers[];
-  /** Whether one of its processes is a store. */
-  readonly hasStore: boolean;
   /** Set if no claim says that at most one leads, not even under another name. */
   readonly lacksMutualExclusion?: boolean;
   /** The address of the answers on recovery. */
@@ -173,10 +171,16 @@ export interface Subject {
   /** Markdown: the paragraphs that say why the promises hold together. */
   readonly argument?: readonly string[];
   readonly election?: Election | undefined;
+  /** What its processes are, if not all of them are candidates, such as “one of which is the store”. */
+  readonly cast?: string | undefined;
+  /** The address of the manual's glossary, if the page can link to it. */
+  readonly glossary?: string;
   /** Markdown: the paragraphs on what the searches left out. */
   readonly leftOut?: readonly string[];
   /** Whether its variants, its scenarios and some of its claims stand on a second page. */
   readonly hasSecondPage?: boolean;
+  /** By the place of a section on the second page: the places that led to it in a release, and no longer follow from a title. */
+  readonly formerPlaces?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Markdown: the role diagram with its caption, if there is one. */
   readonly roles?: string | undefined;
   /** Markdown: the paragraphs on whether an election recovers from each fault. */

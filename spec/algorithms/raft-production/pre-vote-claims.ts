@@ -18,6 +18,7 @@ export const leadersAreNotRefused: StateClaim<RaftProduction> = never<RaftProduc
   "a follower refuses its own leader's pre-vote",
   (world) => refusals(world).some(({ asking, refusing }) => refusing.leader === asking.process),
   {
+    ...titled("a follower refuses its own leader's pre-vote", "a follower never refuses its own leader's pre-vote"),
     words:
       "A follower never refuses a pre-vote to the leader that it has just heard in the same term, provided that the leader's log is at least as up to date as its own.",
     formula: "□¬ ∃p, q: refused(q, p) ∧ leader(q) = p ∧ log(q) ≤ log(p)",
