@@ -47,6 +47,7 @@ export const problems = {
   size: "depends on the size of a term",
   distance: "depends on the distance between two terms",
   conversion: "uses a term as a text, a key or an amount",
+  wrapped: "gets a term from the valueOf or toString of an object",
   kept: "uses a term that a variable of the module has kept from an earlier call",
 } as const;
 

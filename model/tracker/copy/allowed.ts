@@ -3,7 +3,8 @@
  * Node adds nothing to them.
  *
  * A function belongs into `harmless` if it can do only three things with an argument or with the result of a callback: store
- * it, pass it on, or convert it. A sealed number notices a conversion by itself. So `push` and `slice` are harmless.
+ * it, pass it on, or convert it. A sealed number notices a conversion by itself, and `returned.ts` notices that of an object
+ * whose `valueOf` returns one. So `push` and `slice` are harmless.
  * `includes` is not, since it compares by identity, and nor is `filter`, which tests for truth. `followed.ts` replaces those.
  *
  * A function is `guarded` if it treats an object otherwise than a number, without asking that object. A sealed number is an

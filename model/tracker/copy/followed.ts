@@ -76,12 +76,11 @@ const useKey: StandIn = (native, self, [key, ...rest]) => {
   return native.call(self, known ?? key, ...rest);
 };
 
-/** A sealed number is an obstacle here. */
-export const guard: StandIn = (native, self, given) =>
-  native.apply(
-    self,
-    given.map((value) => unseal(value)),
-  );
+/** A sealed number is an obstacle here, as an argument and as the result. */
+export const guard: StandIn = (native, self, given) => {
+  const plain = given.map((value) => unseal(value));
+  return unseal(native.apply(self, plain));
+};
 
 /** The stand-ins, by the object that has the original. */
 export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>>> = {
@@ -98,7 +97,8 @@ export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>
     stringify: (native, self, given) => {
       if (Array.isArray(given[1]))
         noteObstacle("gives JSON.stringify a list of keys, which the checker does not follow");
-      return native.apply(self, given);
+      // It ignores an object in place of the indentation.
+      return native.call(self, given[0], given[1], unseal(given[2]));
     },
   },
   Math: { max: pick(">="), min: pick("<="), sign, abs: absolute },

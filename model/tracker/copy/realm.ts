@@ -26,6 +26,7 @@ import { type Maker, mapNumbers } from "../values.ts";
 import { guarded, harmless, harmlessOfIterators, simpleGlobals } from "./allowed.ts";
 import { namesOfModules } from "./bundle.ts";
 import { followed, guard, type Native, type StandIn } from "./followed.ts";
+import { convertObject, followHandler } from "./returned.ts";
 import { Variables } from "./variables.ts";
 
 /** The names of the globals that the tracked copy may use. */
@@ -67,6 +68,7 @@ export class Realm {
     for (const [path, names] of present) this.#replaceFunctions(path, names);
     const iterators = runInContext("Object.getPrototypeOf(Object.getPrototypeOf([].keys()))", this.context) as object;
     this.#replaceFunctions("Iterator.prototype", harmlessOfIterators, iterators);
+    this.#followReturns();
     this.#guardClasses();
     this.#replaceGlobals();
   }
@@ -96,13 +98,23 @@ export class Realm {
       mayLoadWith && this.variables.isLoading ? native.apply(self, given) : refuse(`${path}.${name}`);
   }
 
-  /** These four look at their argument when they are called. */
+  /** See `returned.ts`. */
+  #followReturns(): void {
+    const { Object: objects, Proxy: proxies } = this.globals;
+    const conversion = { value: convertObject, writable: true, configurable: true };
+    Object.defineProperty(objects.prototype, Symbol.toPrimitive, conversion);
+    const revocable: StandIn = (native, self, [target, handler]) => native.call(self, target, followHandler(handler));
+    Object.defineProperty(proxies, "revocable", { value: wrap(proxies.revocable as Native, revocable) });
+  }
+
+  /** These look at their arguments when they are called. */
   #guardClasses(): void {
     const prepareArguments: Readonly<Record<string, (given: unknown[]) => unknown[]>> = {
       Array: (given) => (given.length === 1 ? [unseal(given[0])] : given),
       Boolean: (given) => given.map(testTruth),
       Object: (given) => given.map((value) => unseal(value)),
       Function: () => refuse("Function"),
+      Proxy: ([target, handler]) => [target, followHandler(handler)],
     };
     for (const [name, prepare] of Object.entries(prepareArguments)) {
       const native = Reflect.get(this.globals, name) as Native;
@@ -111,7 +123,7 @@ export class Realm {
         construct: (_, given, target) => Reflect.construct(native, prepare(given), target === value ? native : target),
       });
       Object.defineProperty(this.globals, name, { value });
-      if (name !== "Array") Object.defineProperty(native.prototype, "constructor", { value });
+      if (name !== "Array" && name !== "Proxy") Object.defineProperty(native.prototype, "constructor", { value });
     }
   }
 

@@ -12,6 +12,9 @@
  * | identity in a `switch` | `case a:` | `case $.unseal((a)):` |
  * | the type | `typeof a.b` | `$.typeOf(a.b)` |
  * | an exception that only a sealed number causes | `catch {` | `catch { $.noteCatch();` |
+ * | the same, if a `return` in `finally` drops it | `} finally {` | `} catch (error) { $.noteCatch(); throw error; } finally {` |
+ * | a number that a constructor returns | `new A(b)` | `($.unseal(new A(b)))` |
+ * | the truth of what `Symbol.hasInstance` returns | `a instanceof B` | `$["instanceof"](a, B)` |
  * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
  *
  * Each function also names its variables if it runs while the module is loaded: see `name-variables.ts`.
@@ -77,6 +80,13 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
     case "CatchClause":
       script.appendLeft(node.body.start! + 1, ` ${runtimeName}.noteCatch();`);
       break;
+    case "TryStatement":
+      if (!node.handler)
+        script.appendLeft(node.block.end!, ` catch (error) { ${runtimeName}.noteCatch(); throw error; }`);
+      break;
+    case "NewExpression":
+      surround(script, node, `(${runtimeName}.unseal(`, "))");
+      break;
     case "MemberExpression":
       if (readsClass(node, parent)) surround(script, node, `(${runtimeName}.guardClass(`, "))");
       break;
@@ -87,9 +97,9 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
   }
 }
 
-/** `in` and `instanceof` ask the proxy. And no number is identical to a text or to `null`. */
+/** `in` asks the proxy. And no number is identical to a text or to `null`. */
 function mayReadNumber({ operator, left, right }: t.BinaryExpression): boolean {
-  if (operator === "in" || operator === "instanceof") return false;
+  if (operator === "in") return false;
   const isNoNumber = ({ type }: t.Node): boolean => type === "StringLiteral" || type === "NullLiteral";
   return !((operator === "===" || operator === "!==") && (isNoNumber(left) || isNoNumber(right)));
 }

@@ -2,11 +2,13 @@
 import { compute, operators, testTruth } from "../operators.ts";
 import { isSealed, noteObstacle, unseal } from "../sealed.ts";
 import type { Realm } from "./realm.ts";
+import { isInstance } from "./returned.ts";
 
 export function createRuntime({ globals, guardClass, variables }: Realm): object {
   return {
     variables,
     ...operators,
+    instanceof: isInstance,
     testTruth,
     guardClass,
     increase,

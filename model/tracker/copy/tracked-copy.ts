@@ -102,7 +102,8 @@ export class TrackedCopy {
       const isSame = isEqual(answer, call.answer) || canonical(answer) === canonical(call.answer);
       if (!isSame) uses.obstacle ??= { problem: "gives another answer when the checker follows its terms" };
     } catch (error) {
-      uses.obstacle ??= { problem: `throws when the checker follows its terms (${describeError(error)})` };
+      const stack = types.isNativeError(error) ? error.stack : undefined;
+      uses.obstacle ??= { problem: `throws when the checker follows its terms (${describeError(error)})`, stack };
     }
     return uses;
   }

@@ -163,7 +163,7 @@ describe("the tracker gives up on a file that", () => {
     [
       "throws in a step",
       { top, on: "Round: (state, { term }) => leadIf(isFirst ? term === 57 : null.term, state)" },
-      /^the function step throws .*TypeError/,
+      /^`null.term` in election.ts:\d+ throws .*TypeError/,
     ],
   ])("%s when it is loaded a second time", async (_what, sketch, obstacle) => {
     vi.stubGlobal(Symbol.for("first load"), true);

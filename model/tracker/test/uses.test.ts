@@ -29,6 +29,8 @@ const harmless = [
   "match({ term }).with({ term: P.number }, (found) => found.term < own).otherwise(() => true)",
   "match(term).with(own, () => true).with(P.when((one) => one < own), () => true).otherwise(() => false)",
   "produce({ term }, (draft) => void draft.term++).term !== term + 1",
+  "new Term(term).valueOf() < new Term(own).number || !(new Term(term) instanceof Term)",
+  "new Term(3) + 1 !== 4 || `${[new Term(term)]}` !== '[object Object]'",
 ];
 
 const printing = "{ console.log('term', term); return false; }";
@@ -56,11 +58,16 @@ const followed = [
   "[term, own + 6].sort((a, b) => a - b)[0] !== term",
   "match(term).with(7, () => true).otherwise(() => false)",
   "{ let rest = term - 7; rest ||= 'none'; return rest === 'none'; }",
+  "!({} instanceof { [Symbol.hasInstance]: () => term - 7 })",
+  "!('key' in new Proxy({}, { has: () => term - 7 }))",
+  "!Reflect.set(Proxy.revocable({}, { set: (all, key, value) => (all[key] = value) }).proxy, 'rest', term - 7)",
 ];
 
 const size = "depends on the size of a term";
 const distance = "depends on the distance between two terms";
 const conversion = "uses a term as a text, a key or an amount";
+const wrapped = "gets a term from the valueOf or toString of an object";
+const unconverted = "throws when the checker follows its terms (TypeError: Cannot convert object to primitive value)";
 const unknown = (what: string): string => `${what}, which the checker does not follow`;
 
 /** A condition, its problem, and the expression that the report names if that is not the whole condition. */
@@ -94,11 +101,31 @@ const refused: readonly (readonly [condition: string, problem: string, expressio
   ["[term + 1, term].sort()[0] > term", conversion, "[term + 1, term].sort()"],
   ["JSON.stringify([term], []) === '[57]'", unknown("gives JSON.stringify a list of keys")],
   ["Math.floor(term) === 57", conversion],
+  ["new Term(term) >= 57", wrapped],
+  ["+new Term(term) - +new Term(own) > 50", wrapped],
+  ["new Ballot(term) == 57", wrapped],
+  ["Math.max(new Term(term), 56) > 56", wrapped],
+  ["[1].slice(0, new Term(term - 57)).length > 0", wrapped, "[1].slice(0, new Term(term - 57))"],
+  ["[new Term(term - 57), new Term(0)].sort((a, b) => a - b)[0].number === 0", wrapped, "a - b"],
+  ["({ valueOf: () => term }) > 56", wrapped],
+  ["({ ['value' + 'Of']: Math.max.bind(null, term) }) > 56", wrapped],
+  ["String({ toString: () => term, valueOf: () => '' }) === '57'", wrapped],
+  ["({ [Symbol.toPrimitive]: () => term }) > 56", unconverted],
+  ["new Returning(term).number === 57", size],
+  ["Reflect.construct(Returning, [term]).number === 57", size, "Reflect.construct(Returning, [term])"],
+  ["JSON.stringify([1], null, term - 57) !== '[1]'", size],
+  ["JSON.stringify({ toJSON: () => term }) === '57'", conversion],
+  ["Array.from({ length: term }).length === 57", conversion, "Array.from({ length: term })"],
   ["process.env.SECOND_LEADER === 'yes'", unknown("uses process")],
   ["new Date(0).getTime() > term", unknown("uses Date")],
   ["Uint8Array.of(57).includes(term)", unknown("uses Uint8Array"), "Uint8Array.of(57)"],
   ["Math.hypot(term) === 57", unknown("uses Math.hypot")],
   ["{ try { return null.term; } catch { return false; } }", unknown("catches an exception"), ""],
+  [
+    "{ let is = false; try { is = { [Symbol.toPrimitive]: () => term } > 56; } finally { return is; } }",
+    unknown("catches an exception"),
+    "",
+  ],
 ];
 
 const conditions = [...harmless, printing, ...followed, ...refused.map(([condition]) => condition)];
@@ -107,6 +134,9 @@ let loading: Promise<Model> | undefined;
 async function select(condition: string): Promise<Model> {
   loading ??= trackToy({
     top: `const conditions = [${conditions.map((one) => `(term, own) => ${one}`).join(",\n")}];
+      class Term { constructor(number) { this.number = number; } valueOf() { return this.number; } }
+      class Ballot extends Term { toString() { return "a ballot"; } }
+      function Returning(number) { return (this.number = number); }
       import { produce } from "immer";
       import { isMatching, match, P } from "ts-pattern";`,
     on: "Round: (state, { term, parameters }) => leadIf(conditions[parameters](term, state.term), state)",

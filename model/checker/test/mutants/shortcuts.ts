@@ -483,6 +483,7 @@ export const shortcuts: readonly Shortcut[] = [
       ],
       [rewrite, 'surround(script, value, `${runtimeName}.unseal((`, "))");', ";"],
       [rewrite, "if (readsClass(node, parent))", "if (false)"],
+      ["../tracker/copy/realm.ts", "this.#followReturns();", ""],
       [rewrite, "` ${runtimeName}.noteCatch();`", '""'],
       [standInsOfCopy, "if (!isOrdered(wanted)) return", "if (true) return"],
       [
