@@ -8,7 +8,7 @@ import type { History } from "../../../spec/history.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { View } from "../../../spec/world.ts";
 import { frozen, writeOwn } from "../util/canonical-json.ts";
-import { InputError, placeOf, said, shown } from "../util/errors.ts";
+import { InputError, ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Register } from "../util/interner.ts";
 import { Interner } from "../util/interner.ts";
@@ -119,6 +119,7 @@ export class HistoryValues<V extends Vocabulary> {
       // Most steps leave a history as it is. It is frozen, so the same object has the same text.
       next = moved === value ? number : this.remember(which, moved);
     } catch (error) {
+      if (error instanceof ProtocolError && error.code === "claim-field") throw error;
       if (error instanceof TypeError && "code" in error && error.code === "claim-answer")
         throw new InputError(error.code, error.message);
       throw new InputError(

@@ -45,8 +45,11 @@ export async function loadModel(path: string, directory: string, isTracked = fal
   }
   const exports = exportsOf(await imported(file, path));
   const model = modelIn(exports, path);
+  // Imported here because it needs all built-in algorithms.
+  const { guardImportedClaims } = await import("./missing-fields.ts");
+  const guarded = noted(model, guardImportedClaims(model));
   return {
-    model: isTracked ? await addTracker(noted(model), file, directory) : noted(model),
+    model: isTracked ? await addTracker(guarded, file, directory) : guarded,
     file,
     unused: listUnusedExports(exports, model, path),
     ...waysIn(exports),

@@ -58,13 +58,28 @@ const ofValues: Functions = {
   period: ["size"],
 };
 
+/** Replaces the arguments of a call. */
+type Prepare = (given: readonly unknown[]) => readonly unknown[];
+
+/**
+ * Says what the predicates of a claim, or `next` of a history variable, get in place of their arguments.
+ *
+ * @param reader - the part, for messages
+ * @param noted - gives the model whose calls are recorded, once it is complete
+ */
+export type Guard = (
+  part: Claim | NonNullable<Claim["history"]>,
+  reader: string,
+  noted: () => Model,
+) => Prepare | undefined;
+
 /**
  * Returns the same model with functions that record their calls here.
  *
  * @remarks
  * If two parts share a function or a history variable, their copies share it as well.
  */
-export function noted(model: Model): Model {
+export function noted(model: Model, guard?: Guard): Model {
   const { protocol, claims, bounds, symmetry, epochs } = model;
   mayWait = findForeign(protocol) !== undefined;
   const copies = new Map<object, object>();
@@ -72,11 +87,13 @@ export function noted(model: Model): Model {
   const noting = (of: string, names: readonly string[], owner: object, original: AnyFunction): unknown => {
     const known = wrapped.get(of);
     if (known?.[0] === original) return known[1];
+    const readsViews = names.includes("world") || names.includes("after");
+    const prepare = readsViews ? guard?.(owner as Claim, of, () => whole) : undefined;
     const wrapper = (...given: unknown[]): unknown => {
       const before = underWay;
       underWay = { of, names, given };
       try {
-        return Reflect.apply(original, owner, given);
+        return Reflect.apply(original, owner, prepare === undefined ? given : prepare(given));
       } finally {
         underWay = before;
       }
@@ -119,13 +136,14 @@ export function noted(model: Model): Model {
   };
   const named = (name: string): string => `${protocol.name}: ${name}`;
   const measures = Object.fromEntries(Object.keys(bounds ?? {}).map((name) => [name, ["state"]]));
-  return copyOf(model, ofModel, named, {
+  const whole: Model = copyOf(model, ofModel, named, {
     protocol: copyOf(protocol, ofProtocol, named),
     claims: claims.map(claimOf),
     ...(bounds && { bounds: copyOf(bounds, measures, (name) => named(`the bound ${shown(name)}`)) }),
     ...(symmetry && { symmetry: copyOf(symmetry, ofValues, (name) => named(`symmetry.${name}`)) }),
     ...(epochs && { epochs: copyOf(epochs, ofValues, (name) => named(`epochs.${name}`)) }),
   });
+  return whole;
 }
 
 type AnyFunction = (...given: never) => unknown;
