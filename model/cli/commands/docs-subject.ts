@@ -16,7 +16,7 @@ import { isCutWithRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
 import { formatMark } from "../../matrix/marks.ts";
 import { describeCast } from "../../output/pages/common-faults.ts";
-import { escapeText, writeCode } from "../../output/pages/markdown.ts";
+import { escapeAroundCode, escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
 import type { Explained } from "../../output/pages/subject.ts";
@@ -28,6 +28,7 @@ import {
   type Subject,
 } from "../../output/pages/subject.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
+import { listQuotedCode } from "../../output/text/declarations.ts";
 import { standardClaimNames } from "../../output/text/standard-names.ts";
 import { packageRoot } from "../../package-root.ts";
 import { importedFiles } from "../load/imported-files.ts";
@@ -51,6 +52,7 @@ export function gatherSubject(
     const described = describeFault(fault, claims);
     return isBuiltIn ? removeEmptyTicks(described, fault, claims) : markUncalled(described, fault, claims);
   });
+  const quotedCode = listQuotedCode(faults.map(({ decision }) => decision));
   const findPredicate = indexPredicates(readSources(isBuiltIn, directory));
   // A file may export a built-in model, also that of `interregnum-elect`, which is bundled.
   let findBuiltIn: FindPredicate | undefined;
@@ -95,7 +97,7 @@ export function gatherSubject(
       epoch: hasEpochs ? "term" : undefined,
     },
     cast: describeCast(protocol.model),
-    leftOut: leftOut.map(escapeText),
+    leftOut: leftOut.map((sentence) => escapeAroundCode(sentence, quotedCode)),
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")
       .map((claim) => ({

@@ -2,6 +2,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import MarkdownIt from "markdown-it";
 import { afterAll, describe, expect, test } from "vitest";
 import { type Sketch, writeToy } from "../../tracker/test/toys.ts";
 import { type Checked, type Recording, recorded, recordedAsJson } from "./fixtures/recorder.ts";
@@ -69,6 +70,26 @@ describe("a correct election", () => {
     const { status, out } = await run("check", "./raft.ts");
     expect(status).toBe(0);
     expect(out).toContain("one leader per epoch: holds for all terms");
+  });
+});
+
+describe("an expression that the tracker cannot follow", { tags: ["long"] }, () => {
+  const site = "in changed.mjs:2 depends on the size of a term";
+
+  test("is named by `--expect` as the reason why a cell is no longer decided", async () => {
+    const options = ["--crisis", "calm", "--expect", "table.json"];
+    await run("matrix", ...save("unchanged", following), ...options, "--update");
+    const { status, out } = await run("matrix", ...save("changed", inLateTerm("tired")), ...options);
+    expect(status).toBe(3);
+    expect(out).toContain(`\`term === 5000\` ${site}`);
+    expect(out).not.toContain("too many states");
+  });
+
+  test("is code on the page of `docs`", async () => {
+    const pages = join(directory, "changed-pages");
+    await run("docs", ...save("changed", inLateTerm("tired")), "--crisis", "calm", "--out", pages);
+    const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+    expect(new MarkdownIt().render(page)).toContain(`<code>term === 5000</code> ${site}`);
   });
 });
 

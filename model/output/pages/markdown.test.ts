@@ -1,7 +1,16 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: what looks like a template is a piece of code.
 import fc from "fast-check";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
-import { escapeText, makePlace, writeBlock, writeCode, writeHeading, writeTable } from "./markdown.ts";
+import {
+  escapeAroundCode,
+  escapeText,
+  makePlace,
+  writeBlock,
+  writeCode,
+  writeHeading,
+  writeTable,
+} from "./markdown.ts";
 
 const markdown = new MarkdownIt({ html: true, linkify: true });
 const { escapeHtml } = markdown.utils;
@@ -20,6 +29,18 @@ test("Any text is shown as it is: in a paragraph, a table, a line of code and a 
     expect(markdown.render(writeBlock("ts", text))).toBe(`<pre><code class="language-ts">${html}\n</code></pre>\n`);
   };
   fc.assert(fc.property(texts, check), { numRuns: 1000, seed: 1 });
+});
+
+test("Only the given pieces of a text are code, whatever they and the text contain", () => {
+  const check = (code: string, text: string): void => {
+    const piece = `\`x ${code} x\``;
+    fc.pre(!code.includes("${"));
+    const shown = markdown.render(escapeAroundCode(`${text} ${piece} in \`a\``, [piece]));
+    expect(shown).toBe(`<p>${escapeHtml(text)} <code>x ${escapeHtml(code)} x</code> in \`a\`</p>\n`);
+  };
+  fc.assert(fc.property(texts, texts, check), { numRuns: 300, seed: 1 });
+  const template = "`term ${term}`";
+  expect(markdown.render(escapeAroundCode(template, [template]))).toBe(`<p><code>${template}</code></p>\n`);
 });
 
 test("A heading that renderers may name differently has an anchor, and no place is given twice", () => {

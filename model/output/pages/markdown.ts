@@ -24,6 +24,19 @@ export function writeCode(text: string): string {
   return fence.length === 1 ? `\`${line}\`` : `${fence} ${line} ${fence}`;
 }
 
+/**
+ * Any text as Markdown, in which only the given pieces are code. Other backticks stay text.
+ *
+ * @param quoted - each stands in backticks. Those of a template literal belong to its code
+ */
+export function escapeAroundCode(text: string, quoted: readonly string[]): string {
+  const [piece, ...others] = quoted.toSorted((a, b) => b.length - a.length);
+  if (piece === undefined) return escapeText(text);
+  const isTemplate = /^`[^`]*\$\{[^`]*`$/.test(piece);
+  const around = text.split(piece).map((part) => escapeAroundCode(part, others));
+  return around.join(writeCode(isTemplate ? piece : piece.slice(1, -1)));
+}
+
 /** Any text as a block of code. */
 export function writeBlock(language: string, text: string): string {
   const fence = makeFence(text, 3);

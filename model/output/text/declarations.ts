@@ -50,7 +50,7 @@ function describeUnfollowed(obstacle: string): string {
 }
 
 /** Why claims were not decided for all terms, and up to which term they were. */
-function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean): readonly string[] {
+export function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean): readonly string[] {
   const obstacles = [...new Set(verdicts.flatMap(({ obstacle }) => obstacle ?? []))];
   return obstacles.map((obstacle) => {
     const bounds = verdicts.filter((one) => one.obstacle === obstacle).map(({ bounds }) => findTermBound(bounds));
@@ -59,6 +59,18 @@ function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean): read
     const result = hasRows ? "some rows are not decided for all terms" : ofOne;
     return `${printable(obstacle.replace(/^[a-z]/, (letter) => letter.toUpperCase()))}, so ${result}.`;
   });
+}
+
+/** The pieces of the user's code that the reasons of the tracker name, each with its backticks. */
+export function listQuotedCode(all: readonly Decision[]): readonly string[] {
+  const reasons = all.flatMap(({ verdicts, contradiction, unfollowed }) => [
+    ...verdicts.map(({ obstacle }) => obstacle),
+    contradiction,
+    unfollowed,
+  ]);
+  // An expression comes before its file and line, and can have backticks of its own.
+  const code = /`.+?`(?= in .+?:\d+ )|(?<=^the variable )`.+?`/;
+  return [...new Set(reasons.flatMap((reason = "") => code.exec(printable(reason)) ?? []))];
 }
 
 /** The bound on the field that grows, if only one does. */

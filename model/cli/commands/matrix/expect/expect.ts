@@ -109,7 +109,7 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const leftOut = sentences.flatMap((sentence) => wrapped(sentence, page.width));
       return {
         status,
-        lines: [...leftOut, ...differenceLines(differences, { cells, status }, file, page)],
+        lines: [...leftOut, ...differenceLines(differences, { rows: all, cells, status }, file, page)],
         differences,
       };
     },

@@ -1,6 +1,9 @@
 /** What `--expect` prints: the cells that differ, or those that `--update` accepts. */
 
+import type { Verdict } from "../../../../checker/index.ts";
+import type { CellResult } from "../../../../matrix/cell-result.ts";
 import { formatMark, isBlank, isFailure } from "../../../../matrix/marks.ts";
+import { describeObstacles } from "../../../../output/text/declarations.ts";
 import { hanging, wrapped } from "../../../../output/text/layout.ts";
 import { counted, listed, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
@@ -8,6 +11,7 @@ import type { ExitStatus } from "../../../process/stage.ts";
 import { describeBounds } from "../../../report/left-out.ts";
 import { labelResult } from "../../../report/result.ts";
 import { type Cell, type CellScope, nameCell, reasonLines } from "../cells.ts";
+import { listSearchesOfRow } from "../matrix-notes.ts";
 import { type Change, type Difference, isFaultSmaller } from "./compare.ts";
 import { type TableFile, writeUpdateCommand } from "./file.ts";
 
@@ -35,10 +39,17 @@ function describeScope({ faults, bounds }: CellScope): string {
   return describeBounds({ ...faults, ...bounds }) || "no faults";
 }
 
+/** What this run has found. */
+interface Compared {
+  readonly rows: readonly CellResult[];
+  readonly cells: readonly Cell[];
+  readonly status: ExitStatus;
+}
+
 /** The runs of the worse cells, then a line for each cell that differs, and what to do. */
 export function differenceLines(
   all: readonly Difference<Cell>[],
-  { cells, status }: { readonly cells: readonly Cell[]; readonly status: ExitStatus },
+  { rows, cells, status }: Compared,
   file: TableFile,
   page: Page,
 ): readonly string[] {
@@ -58,18 +69,30 @@ export function differenceLines(
     );
     return some.length === 0 ? [] : [paint("bold", `${heading}: ${counted(some.length, "cell")}`), ...lines];
   });
-  const isLost = all.some(({ change }) => change === "undecided");
-  const cause =
-    "A cell is no longer decided if it has too many states now, or if no leader is replaced within its recorded bounds. An update chooses the bounds again.";
   return [
     ...runLines(all, page),
     ...lists,
     "",
     ...wrapped(describeComparison(status, path, paint), width),
-    ...(isLost ? wrapped(cause, width) : []),
+    ...explainUndecided(all, rows).flatMap((sentence) => wrapped(sentence, width)),
     ...wrapped(`If you accept these changes, update ${path}:`, width),
     writeUpdateCommand(file),
   ];
+}
+
+const usualCauses =
+  "A cell is no longer decided if it has too many states now, or if no leader is replaced within its recorded bounds. An update chooses the bounds again.";
+
+/** Why cells are no longer decided. The tracker can only be the cause for a cell that was decided for all terms. */
+function explainUndecided(all: readonly Difference<Cell>[], rows: readonly CellResult[]): readonly string[] {
+  const listHindered = ({ before, now }: Difference<Cell>): readonly Verdict[] => {
+    const searches = rows.filter(({ entry }) => entry === now?.entry).flatMap(listSearchesOfRow);
+    const verdicts = searches.flatMap((search) => search.verdicts).filter(({ obstacle }) => obstacle !== undefined);
+    return before?.isWithinBounds ? [] : verdicts;
+  };
+  const byCell = all.filter(({ change }) => change === "undecided").map(listHindered);
+  const isExplained = byCell.every((verdicts) => verdicts.length > 0);
+  return [...describeObstacles(byCell.flat(), true), ...(isExplained ? [] : [usualCauses])];
 }
 
 function countAccepted(cells: readonly Cell[]): string {
