@@ -1,6 +1,7 @@
 /** Runners of a release and of today share an election, and take over each other's storage. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { chances } from "../../impl/hosts/memory/agenda.ts";
 import type * as Runner from "../../impl/hosts/runner/index.ts";
 import { Runners } from "../../impl/hosts/test/runners.ts";
 import { registry } from "../../model/catalogue/registry.ts";
@@ -30,6 +31,20 @@ for (const release of listReleasesFrom("0.5.0")) {
 
     if (lacks.includes("failover")) continue;
 
+    test(`The last runner of ${name} leads after an upgrade if it did in version ${release}`, async () => {
+      const leaders = [];
+      for (const create of [released, today]) {
+        const runners = new Runners(protocol);
+        for (const self of all) await runners.start(self, all, {}, released);
+        runners.pass(30);
+        for (const self of all) await runners.stop(self);
+        await runners.start(1, all, {}, create);
+        runners.pass(60);
+        leaders.push(runners.leaders);
+      }
+      assert.deepEqual(leaders[1], leaders[0]);
+    });
+
     test(`Runners of ${name} are upgraded from version ${release} one by one, and rolled back`, async () => {
       const runners = new Runners(protocol);
       for (const self of all) await runners.start(self, all, {}, released);
@@ -43,6 +58,22 @@ for (const release of listReleasesFrom("0.5.0")) {
       }
     });
   }
+
+  test(`With the same random numbers, itai-rodeh elects the same leader as in version ${release}`, async () => {
+    const five = [1, 2, 3, 4, 5];
+    for (let seed = 1; seed <= 20; seed++) {
+      const reigns = [];
+      for (const create of [released, today]) {
+        const runners = new Runners(registry["itai-rodeh"]!.model.protocol);
+        const random = chances(seed);
+        for (const self of five) await runners.start(self, five, { random }, create);
+        runners.pass(100);
+        assert.equal(runners.leaders.length, 1);
+        reigns.push(runners.reigns);
+      }
+      assert.deepEqual(reigns[1], reigns[0], `seed ${seed}`);
+    }
+  });
 
   test(`Version ${release} starts with the storage of a runner that has only waited`, async () => {
     const runners = new Runners(registry["token-ring"]!.model.protocol);

@@ -3,7 +3,8 @@
  *
  * Processes with different orders ignore each other. That alone would split the cluster: with `[self, ...peers]`, each
  * process of a token ring would take the others for dead, and lead in epoch 1. So a process also waits at its first
- * start until a majority has its order. Only one order can have a majority.
+ * start until a majority has its order. Only one order can have a majority. A runner ends that wait early if nobody
+ * shows another order: see `runner/admission.ts`.
  */
 import type { HostRequirements } from "../../spec/host-requirements.ts";
 import { isQuorum } from "../../spec/quorum.ts";

@@ -6,17 +6,21 @@
  *
  * | situation | it takes part |
  * |---|---|
- * | its storage has no list, or says that it was waiting | once a majority has its list |
- * | its storage has the same list | at once |
- * | its storage has another list | once a majority, and every process of both lists, has the new one |
- * | it has met a process with another list | only while a majority has its list |
+ * | it was taking part with the same list before its restart | at once |
+ * | any other start | once a majority has its list, or after a short wait in which nobody shows another list |
+ * | it knows a process with another list | only while a majority has its list |
+ * | it has left the election for that reason, and restarts with the same list | once a majority has its list |
  *
- * The last two rows are stricter than `createElector`, which moves a new list to later epochs. A runner cannot do that,
- * since it has no model. So the old list must not run beside the new one.
+ * The first wait is short because many algorithms elect without a majority, and a network need not link all processes.
+ * So the guard cannot see two groups that do not reach each other.
  *
- * Two kinds of protocol have always run with different lists, and still do. A lease reads only the first process of its
- * list, so only that is compared, and nobody waits before it has met another first process. A protocol that states no
- * needs may not read the order at all, so another list only gives a warning.
+ * If the storage has another list, the majority must include every process of both lists. `createElector` moves a new
+ * list to later epochs instead. A runner cannot do that, since it has no model.
+ *
+ * Some protocols are correct with different lists. A lease reads only the first process of its list, so only that is
+ * compared, and nobody waits before it has met another first process. Another list only gives a warning if the protocol
+ * states no needs, or needs every message. The first may not read the order at all. The second would never elect after
+ * an ignored message, and our rings of that kind can elect if each process only has the right neighbours.
  *
  * For example, three runners of 0.5.0 have `[self, ...peers]`, and are upgraded one by one. Runner 1 takes part, since
  * the others send no list. Runner 2 then sends another list. Neither has a majority, so both wait and warn.
@@ -33,6 +37,12 @@ import type { Settings } from "./options.ts";
 const unstatedNeeds =
   "If the protocol reads the order, two processes can lead. Write the same list everywhere, or state its needs in hostRequirements.";
 
+const brokenRing =
+  "Unless the lists describe the same ring, two processes can lead, or none. Write the same list everywhere.";
+
+/** The time for a greeting and its answer, also if the first greeting is lost. */
+const shortWaitTicks = 2;
+
 export class Admission {
   /** What each letter says about the settings of this process. */
   readonly terms: Pick<Letter, "order" | "tickMs">;
@@ -46,7 +56,9 @@ export class Admission {
   #former: Stored["order"];
   /** Whether it has taken part with its list, and has not had to wait since. */
   #isAdmitted = false;
-  /** Whether the protocol states that it needs one order. */
+  /** Whether it had to leave the election before its restart, and has not taken part since. */
+  #wasExcluded = false;
+  /** Whether a process with another list is ignored. Otherwise it only gives a warning. */
   readonly #isEnforced: boolean;
   /** Whether it reads only the first process of its list. */
   readonly #reliesOnFirst: boolean;
@@ -55,7 +67,8 @@ export class Admission {
     const { cluster, requirements, tickMs } = settings;
     this.#settings = settings;
     this.#agreement = new Agreement(cluster.self, cluster.processes);
-    this.#isEnforced = needsOneOrder(requirements) && requirements.isAssumed !== true;
+    const onlyWarns = requirements.isAssumed === true || requirements.needs.includes("every message");
+    this.#isEnforced = needsOneOrder(requirements) && !onlyWarns;
     this.#reliesOnFirst = requirements.needs.includes("first process");
     this.terms = {
       ...(needsOneOrder(requirements) && { order: cluster.processes }),
@@ -72,10 +85,12 @@ export class Admission {
     return this.#agreement.missing;
   }
 
-  get mayTakePart(): boolean {
+  /** @param waitedTicks - how long the present wait has lasted */
+  mayTakePart(waitedTicks = 0): boolean {
     if (!this.#isEnforced) return true;
     const { isDisputed, isReached, missing } = this.#agreement;
-    if (!isDisputed && (this.#isAdmitted || this.#reliesOnFirst)) return true;
+    const hasWaitedEnough = waitedTicks >= shortWaitTicks && !this.#wasExcluded;
+    if (!isDisputed && (this.#isAdmitted || this.#reliesOnFirst || hasWaitedEnough)) return true;
     const hasChanged = this.#compare(this.#former) === "other";
     const awaitsFormer = hasChanged && missing.some((process) => this.#former?.includes(process));
     return isReached && !awaitsFormer;
@@ -90,13 +105,16 @@ export class Admission {
   /** Takes over what the last start has stored. */
   restore(stored: Stored | null): void {
     this.#former = stored?.order;
-    this.#isAdmitted = this.#compare(stored?.order) === "same" && stored?.isWaiting !== true;
+    if (this.#compare(stored?.order) !== "same") return;
+    this.#wasExcluded = stored?.isWaiting === true;
+    this.#isAdmitted = !this.#wasExcluded;
   }
 
   /** The algorithm starts. */
   noteStart(): void {
     this.#former = this.terms.order;
     this.#isAdmitted = true;
+    this.#wasExcluded = false;
   }
 
   /** The process begins to wait. */
@@ -126,7 +144,8 @@ export class Admission {
   #warnOfOrder(other: ProcessId, theirs: readonly ProcessId[]): void {
     const { self, processes } = this.#settings.cluster;
     const lists = [String(self), processes.map(String), String(other), theirs.map(String)] as const;
-    this.#warnOnce(other, describeOtherOrder(...lists, this.#isEnforced ? undefined : unstatedNeeds));
+    const risk = this.#settings.requirements.isAssumed ? unstatedNeeds : brokenRing;
+    this.#warnOnce(other, describeOtherOrder(...lists, this.#isEnforced ? undefined : risk));
   }
 
   /** Runners with different ticks have always worked together, so this is only a warning. */

@@ -35,7 +35,7 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * at once, and starts when the storage has loaded. Messages and requests wait until then.
  *
  * If the protocol needs one order, the runner ignores a process with another list, and warns. At its first start, it
- * also waits until a majority has the same list.
+ * waits up to two ticks for the lists of the others. If the protocol needs every message, another list only warns.
  *
  * @typeParam Id - `string` if the ids are texts, such as `"web-0"`. TypeScript infers it from `cluster.self`.
  * @throws {@link HostError} with the code `option` if an option is wrong, and a RangeError if the algorithm cannot work

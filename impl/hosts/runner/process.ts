@@ -87,7 +87,7 @@ export class RunningProcess {
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
     this.#reincarnate(stored?.incarnation ?? 0);
-    if (this.#admission.mayTakePart) this.#startAlgorithm();
+    if (this.#admission.mayTakePart()) this.#startAlgorithm();
     else this.#wait();
   }
 
@@ -138,6 +138,7 @@ export class RunningProcess {
       afterTick: (then) => this.#setTimer(1, then),
       listMissing: () => this.#admission.missing,
       greet: (other) => this.#greet(other),
+      reconsider: () => this.#enqueue(() => this.#startOrWithdraw()),
     });
     this.#write(this.#durable, () => {});
   }
@@ -202,7 +203,7 @@ export class RunningProcess {
   }
 
   #startOrWithdraw(): void {
-    const { mayTakePart } = this.#admission;
+    const mayTakePart = this.#admission.mayTakePart(this.#waitingRoom?.ticks);
     if (mayTakePart && this.#waitingRoom !== null) this.#startAlgorithm();
     else if (!mayTakePart && this.#runner !== null) this.#withdraw();
   }

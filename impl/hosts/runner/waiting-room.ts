@@ -17,6 +17,8 @@ interface Waiting {
   afterTick(then: () => void): () => void;
   listMissing(): readonly ProcessId[];
   greet(other: ProcessId): void;
+  /** Starts the algorithm if the process has waited long enough. */
+  reconsider(): void;
 }
 
 export class WaitingRoom {
@@ -38,6 +40,11 @@ export class WaitingRoom {
     return this.#kept.length;
   }
 
+  /** How long the wait has lasted. */
+  get ticks(): number {
+    return this.#ticks;
+  }
+
   keep(letter: Letter): void {
     this.#kept.push({ letter, tick: this.#ticks });
   }
@@ -54,12 +61,11 @@ export class WaitingRoom {
     if (!this.#isOpen) return;
     this.#ticks += 1;
     this.#cancel = this.#process.afterTick(() => this.#tick());
-    if (!this.#settings.requirements.needs.includes("every message")) {
-      this.#kept = this.#kept.filter(({ tick }) => this.#ticks - tick <= mostAgeTicks);
-    }
+    this.#kept = this.#kept.filter(({ tick }) => this.#ticks - tick <= mostAgeTicks);
     const missing = this.#process.listMissing();
     for (const other of missing) this.#process.greet(other);
     if (this.#ticks === patienceTicks) this.#warnOfWait(missing);
+    this.#process.reconsider();
   }
 
   #warnOfWait(missing: readonly ProcessId[]): void {

@@ -10,6 +10,7 @@ import { Runners } from "../runners.ts";
 import { requirementsByName } from "./requirements.ts";
 
 const all = [1, 2, 3];
+const five = [1, 2, 3, 4, 5];
 const putFirst = (self: number): number[] => [self, ...all.filter((other) => other !== self)];
 const deploy = (name: string): Runners => new Runners(registry[name]!.model.protocol);
 
@@ -34,18 +35,34 @@ describe.each(Object.keys(registry))("%s", (name) => {
     return;
   }
 
-  test.each([false, true])("has no leader with [self, ...peers]; in a partition: %s", async (isCut) => {
+  if (needs.includes("every message")) {
+    test("elects if each list begins with its own process and describes the same ring, and warns", async () => {
+      const runners = deploy(name);
+      for (const self of all) await runners.start(self, [...all.slice(self - 1), ...all.slice(0, self - 1)]);
+      runners.pass(30);
+      expect([runners.leaders.length, runners.listWarnings("order").length]).toEqual([1, 6]);
+    });
+
+    test("elects if each process reaches only its neighbours", async () => {
+      const runners = deploy(name);
+      const steps = name === "hirschberg-sinclair" ? [1, 6] : [1];
+      const seven = [1, 2, 3, 4, 5, 6, 7];
+      runners.loses = (from, to) => !steps.includes((to - from + 7) % 7);
+      for (const self of seven) await runners.start(self, seven);
+      runners.pass(30);
+      expect([runners.leaders.length, runners.listWarnings("no-leader")]).toEqual([1, []]);
+    });
+    return;
+  }
+
+  test("has no leader with [self, ...peers], until the lists are corrected", async () => {
     const runners = deploy(name);
-    runners.loses = () => isCut;
     for (const self of all) await runners.start(self, putFirst(self));
     runners.pass(45);
     expect(runners.reigns).toEqual([]);
-    // In a lease, each process then takes itself for the store, and need not wait.
-    const waiting = isCut && needs.includes("first process") ? 0 : 3;
-    expect(runners.listWarnings("order")).toHaveLength(isCut ? 0 : 6);
-    expect(runners.listWarnings("no-leader")).toHaveLength(waiting);
+    expect(runners.listWarnings("order")).toHaveLength(6);
+    expect(runners.listWarnings("no-leader")).toHaveLength(3);
 
-    runners.loses = () => false;
     for (const self of all) await runners.start(self, all);
     runners.pass(30);
     expect(runners.leaders).toHaveLength(1);
@@ -80,34 +97,140 @@ test("The warnings name both lists, and the processes that are missing", async (
 test("Lost greetings are repeated", async () => {
   const runners = deploy("token-ring");
   runners.loses = () => true;
-  for (const self of all) await runners.start(self, [3, 1, 2]);
-  runners.pass(5);
+  for (const self of all) await runners.start(self, putFirst(self));
+  runners.pass(0.5);
   runners.loses = () => false;
   runners.pass(10);
-  expect([runners.leaders, runners.warnings]).toEqual([[1], []]);
+  expect([runners.reigns, runners.listWarnings("order").length]).toEqual([[], 6]);
 });
 
-test("A process that has only waited still waits after a restart, and one that has taken part does not", async () => {
-  const waited = deploy("token-ring");
-  await waited.start(1, all);
-  await waited.start(1, all);
-  waited.pass(30);
-  expect(waited.reigns).toEqual([]);
+describe.each(["stoller", "invitation", "token-ring"])("With equal lists, %s", (name) => {
+  test.each([
+    [[1], [1, 2]],
+    [[1, 2], five],
+  ])("elects among %j of %j", async (running, processes) => {
+    const runners = deploy(name);
+    for (const self of running) await runners.start(self, processes);
+    runners.pass(60);
+    expect([runners.leaders.length, runners.listWarnings("no-leader")]).toEqual([1, []]);
+  });
 
-  const runners = await startRing();
-  for (const self of all) await runners.stop(self);
-  await runners.start(1, all);
+  test("elects a process that restarts alone with another list", async () => {
+    const runners = deploy(name);
+    for (const self of all) await runners.start(self, all);
+    runners.pass(30);
+    for (const self of all) await runners.stop(self);
+    await runners.start(1, five);
+    runners.pass(60);
+    expect(runners.leaders).toEqual([1]);
+  });
+});
+
+test("A lone process waits two ticks until it has taken part once, and not after that", async () => {
+  const runners = deploy("token-ring");
+  const onLeader = vi.fn();
+  for (const _start of [1, 2]) {
+    await runners.start(1, all, { onLeader });
+    runners.pass(1.9);
+    expect(onLeader).not.toHaveBeenCalled();
+  }
+  runners.pass(0.2);
+  expect(onLeader).toHaveBeenCalled();
+
+  onLeader.mockClear();
+  await runners.start(1, all, { onLeader });
+  runners.pass(0.1);
+  expect(onLeader).toHaveBeenCalled();
+});
+
+test.each([0.5, 1.99, 2, 2.01, 10])(
+  "With [self, ...peers] and %d ticks between starts, only the first leads",
+  async (gap) => {
+    for (const starts of [all, [2, 3, 1], [3, 2, 1]]) {
+      const runners = deploy("token-ring");
+      for (const self of starts) {
+        await runners.start(self, putFirst(self));
+        runners.pass(gap);
+      }
+      runners.pass(45);
+      expect(runners.reigns.filter(({ leader }) => leader !== starts[0])).toEqual([]);
+      expect([runners.leaders, runners.listWarnings("order").length]).toEqual([[], 6]);
+    }
+  },
+);
+
+test("Processes that cannot reach each other lead in one epoch, until they meet", async () => {
+  const runners = deploy("token-ring");
+  runners.loses = () => true;
+  for (const self of all) await runners.start(self, putFirst(self));
+  runners.pass(10);
+  expect(runners.reigns).toEqual(all.map((leader) => ({ leader, epoch: 7 })));
+  runners.loses = () => false;
+  runners.pass(10);
+  expect([runners.leaders, runners.listWarnings("order").length]).toEqual([[], 6]);
+});
+
+test("With [self, ...peers], a token ring with one-way links has no leader", async () => {
+  const runners = deploy("token-ring");
+  runners.loses = (from, to) => to !== (from % 3) + 1;
+  for (const self of all) await runners.start(self, putFirst(self));
+  runners.pass(45);
+  expect([runners.reigns, runners.listWarnings("order").length]).toEqual([[], 3]);
+});
+
+test("A minority elects again when the other list is corrected", async () => {
+  const runners = deploy("token-ring");
+  await runners.start(1, five);
+  runners.pass(10);
+  await runners.start(2, five.toReversed());
+  runners.pass(10);
+  expect(runners.leaders).toEqual([]);
+  await runners.start(2, five);
   runners.pass(30);
-  expect(runners.leaders).toEqual([1]);
+  expect(runners.leaders).toHaveLength(1);
 });
 
-test("A new order waits for a leader of the old order that it cannot reach", async () => {
+describe("Without the guard, stoller with [self, ...peers]", () => {
+  const unguarded: Protocol = {
+    ...registry.stoller!.model.protocol,
+    hostRequirements: () => ({ needs: [], lacks: [] }),
+  };
+
+  test("has two leaders in one epoch after a crash", async () => {
+    const runners = new Runners(unguarded);
+    for (const self of all) await runners.start(self, putFirst(self));
+    runners.pass(10);
+    await runners.stop(3);
+    runners.pass(10);
+    expect(runners.reigns).toEqual([3, 2].map((leader) => ({ leader, epoch: 3 })));
+  });
+
+  test.each([
+    ["follows the wrong leader permanently after one slow message", putFirst, 2],
+    ["would follow the right leader with one list", () => all, 3],
+  ])("%s", async (_title, listOf, followed) => {
+    const runners = new Runners(unguarded);
+    const announcements: string[] = [];
+    const send = (to: number, text: string): void => {
+      if (to === 1 && text.includes('"Leader"')) announcements.push(text);
+      else runners.running.get(to)?.receive(text);
+    };
+    for (const self of [1, 2]) await runners.start(self, listOf(self), { send });
+    runners.pass(1.1);
+    await runners.start(3, listOf(3), { send });
+    runners.pass(0.1);
+    expect(announcements).toHaveLength(2);
+    for (const text of announcements) runners.running.get(1)!.receive(text);
+    runners.pass(100);
+    expect([runners.leaders, runners.findLeaderOf(1)]).toEqual([[3], followed]);
+  });
+});
+
+test("A new order waits for every process of the old order that it hears", async () => {
   const runners = await startRing();
-  runners.loses = (from, to) => from === 2 || to === 2;
   for (const self of [1, 3, 1]) await runners.start(self, [3, 2, 1]);
   runners.pass(30);
-  expect(runners.leaders).toEqual([2]);
-  runners.loses = () => false;
+  expect(runners.leaders).toEqual([]);
   await runners.start(2, [3, 2, 1]);
   runners.pass(30);
   expect(runners.leaders).toHaveLength(1);
@@ -216,10 +339,10 @@ describe("A user's protocol", () => {
     ]);
   });
 
-  test("that needs one order waits for a majority", async () => {
+  test("that needs one order waits for a majority once it has met another list", async () => {
     const runners = new Runners(define(["one order"]));
     for (const self of [1, 2]) await runners.start(self, putFirst(self));
-    runners.pass(1);
+    runners.pass(10);
     expect(runners.reigns).toEqual([]);
     await runners.start(3, all);
     runners.pass(1);
@@ -229,12 +352,12 @@ describe("A user's protocol", () => {
   test("gets the requests and the recent messages of its wait, and none from another list", async () => {
     const hear = vi.fn();
     const runners = new Runners(define(["one order"], hear));
-    const five = [1, 2, 3, 4, 5];
     await runners.start(1, five);
     const { receive, request } = runners.running.get(1)!;
     const post = (from: number, message: string, order = five, incarnation = 5): void =>
       receive(formatLetter({ protocol: "first", from, incarnation, to: 1, toIncarnation: null, order, message }));
     request("early");
+    post(4, "foreign", five.toReversed());
     post(2, "old");
     runners.pass(6);
     post(2, "recent");
