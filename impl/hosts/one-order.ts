@@ -40,6 +40,11 @@ export class Agreement {
     this.#heard.set(other, likeness);
   }
 
+  /** Whether this process is known to have the same order. */
+  hasSameOrder(other: ProcessId): boolean {
+    return this.#heard.get(other) === "same";
+  }
+
   /** Whether some process has another order. */
   get isDisputed(): boolean {
     return [...this.#heard.values()].includes("other");

@@ -1,8 +1,8 @@
 /**
  * Decides whom a runner listens to, and whether its algorithm may run. See `one-order.ts` for the idea.
  *
- * If the protocol needs one order, each letter carries the list of its sender. A runner then either *takes part* or
- * *waits*. While it waits, it only greets the others, and it names no leader.
+ * If the protocol needs one order, each letter carries the list of its sender, until the receiver has shown the same
+ * list. A runner either *takes part* or *waits*. While it waits, it only greets the others, and it names no leader.
  *
  * | situation | it takes part |
  * |---|---|
@@ -44,8 +44,8 @@ const brokenRing =
 const shortWaitTicks = 2;
 
 export class Admission {
-  /** What each letter says about the settings of this process. */
-  readonly terms: Pick<Letter, "order" | "tickMs">;
+  /** What a greeting says about the settings of this process. */
+  readonly terms: { readonly order?: readonly ProcessId[]; readonly tickMs?: number };
   readonly #settings: Settings;
   readonly #agreement: Agreement;
   /** The latest incarnation of each process from which a letter has come. */
@@ -122,8 +122,21 @@ export class Admission {
     this.#isAdmitted = false;
   }
 
-  /** Compares the settings of a sender, and returns whether the algorithm may get its message. */
-  judge({ from, incarnation, order, tickMs }: Letter): boolean {
+  /** What a message says about the settings of this process. A long list would make up most of its text. */
+  findTermsFor(to: ProcessId, toIncarnation: number | null): Pick<Letter, "order" | "tickMs"> {
+    const isShared = this.#met.get(to) === toIncarnation && this.#agreement.hasSameOrder(to);
+    return isShared ? { ...this.terms, order: "same" } : this.terms;
+  }
+
+  /**
+   * Compares the settings of a sender, and returns whether the algorithm may get its message.
+   *
+   * @param own - the incarnation of this process
+   */
+  judge({ from, incarnation, toIncarnation, order: shown, tickMs }: Letter, own: number): boolean {
+    // This process may have had another list before its restart. The letter is too old for the algorithm anyway.
+    if (shown === "same" && toIncarnation !== own) return false;
+    const order = shown === "same" ? this.terms.order : shown;
     const likeness = this.#compare(order);
     const isAccepted = likeness !== "other" || !this.#isEnforced;
     // A late letter from before a restart says nothing about the present settings of its sender.
@@ -136,7 +149,7 @@ export class Admission {
   }
 
   /** Compares the part of a list that the protocol reads. */
-  #compare(theirs: Letter["order"]): Likeness {
+  #compare(theirs: Stored["order"]): Likeness {
     const length = this.#reliesOnFirst ? 1 : undefined;
     return compareOrders(this.terms.order?.slice(0, length), theirs?.slice(0, length));
   }

@@ -12,8 +12,11 @@ export interface Letter {
   readonly to: ProcessId;
   /** The latest incarnation of the receiver that the sender knows; `null` if it knows none. */
   readonly toIncarnation: number | null;
-  /** The list of the sender, if its protocol needs one order. 0.5.0 neither sends nor reads it. */
-  readonly order?: readonly ProcessId[];
+  /**
+   * The list of the sender, if its protocol needs one order. 0.5.0 neither sends nor reads it. `"same"` stands for the
+   * list that the receiver has shown in `toIncarnation`.
+   */
+  readonly order?: readonly ProcessId[] | "same";
   /** The tick of the sender, if its protocol relies on time. 0.5.0 neither sends nor reads it. */
   readonly tickMs?: number;
   readonly message?: unknown;
@@ -37,7 +40,8 @@ export function parseLetter(text: unknown): Letter | null {
 }
 
 function hasValidTerms({ order = [], tickMs = 1 }: Letter): boolean {
-  return Array.isArray(order) && order.every(isName) && typeof tickMs === "number";
+  const isOrder = order === "same" || (Array.isArray(order) && order.every(isName));
+  return isOrder && typeof tickMs === "number";
 }
 
 function isName(value: unknown): boolean {

@@ -176,15 +176,15 @@ export class RunningProcess {
   #send(to: ProcessId, toIncarnation: number | null, message: unknown): void {
     const incarnation = this.#incarnation;
     const runner = this.#runner;
-    if (to !== this.#settings.cluster.self)
-      this.#post.send({ incarnation, to, toIncarnation, ...this.#admission.terms, message });
+    const terms = this.#admission.findTermsFor(to, toIncarnation);
+    if (to !== this.#settings.cluster.self) this.#post.send({ incarnation, to, toIncarnation, ...terms, message });
     else this.#enqueue(() => runner?.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));
   }
 
   #take(letter: Letter): void {
     const { from, incarnation, toIncarnation, message } = letter;
     if (toIncarnation !== null && toIncarnation > this.#incarnation) throw this.#describeSuccessor(from);
-    const isAccepted = this.#admission.judge(letter) && message !== undefined;
+    const isAccepted = this.#admission.judge(letter, this.#incarnation) && message !== undefined;
     // `onWarning` may have stopped the runner.
     if (this.#isStopped) return;
     if (isAccepted) this.#deliver(letter);

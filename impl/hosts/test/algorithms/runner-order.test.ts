@@ -236,6 +236,38 @@ test("A new order waits for every process of the old order that it hears", async
   expect(runners.leaders).toHaveLength(1);
 });
 
+test("A message carries the list only until its receiver has shown the same one", async () => {
+  const runners = deploy("token-ring");
+  const orders: unknown[] = [];
+  const send = (to: number, text: string): void => {
+    const { order, message } = parseLetter(text)!;
+    if (to === 2 && message !== undefined) orders.push(order);
+    runners.running.get(to)?.receive(text);
+  };
+  await runners.start(1, all, { send });
+  runners.pass(10);
+  expect(orders.at(-1)).toEqual(all);
+  await runners.start(2, all);
+  runners.pass(10);
+  expect(orders.at(-1)).toBe("same");
+  await runners.start(3, all);
+  await runners.start(2, putFirst(2));
+  runners.pass(10);
+  expect([orders.at(-1), runners.leaders]).toEqual([all, [1]]);
+});
+
+test("A message for an earlier start with another list does not count towards the majority", async () => {
+  const runners = deploy("token-ring");
+  const onLeader = vi.fn();
+  await runners.start(1, all, { onLeader });
+  const address = { protocol: "token-ring", from: 2, incarnation: 5, to: 1 };
+  const message = { type: "heartbeat", generation: 1 };
+  runners.running.get(1)!.receive(formatLetter({ ...address, toIncarnation: 0, order: "same", message }));
+  expect(onLeader).not.toHaveBeenCalled();
+  runners.running.get(1)!.receive(formatLetter({ ...address, toIncarnation: 1, order: "same", message }));
+  expect(onLeader).toHaveBeenCalled();
+});
+
 test("A shorter list does not wait for the process that it has removed", async () => {
   const runners = await startRing();
   await runners.stop(2);
