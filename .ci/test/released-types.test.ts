@@ -31,9 +31,12 @@ function createProject(program: string): string {
   return project;
 }
 
-test("Wrappers and test doubles of createRunner, boot and feed keep their types", { tags: ["long", "gate"] }, () => {
+test.for([
+  ["Wrappers and test doubles of createRunner, boot and feed", "runner-types.ts"],
+  ["The options of createElector and createMemoryCluster", "host-types.ts"],
+] as const)("%s keep their types", { tags: ["long", "gate"] }, ([, program]) => {
   const compiler = join(root, "node_modules/typescript/bin/tsc");
-  const cwd = createProject("runner-types.ts");
+  const cwd = createProject(program);
   const { status, stdout } = spawnSync(process.execPath, [compiler], { cwd, encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });

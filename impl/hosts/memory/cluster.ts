@@ -242,9 +242,12 @@ export function createMemoryCluster<V extends Vocabulary>(
   given:
     | MemoryOptions<V>
     | (Omit<MemoryOptions<V>, "parameters"> & { readonly parameters: NoInfer<Partial<V["Parameters"]>> }),
-): MemoryCluster {
+): MemoryCluster;
+// Types that are derived from a function have its last signature, so the released one stays last.
+export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster;
+export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
   const caller: Caller = { name: "createMemoryCluster", fail: (message) => new RangeError(message) };
-  const options = readOptions(given as MemoryOptions<V>, kinds, caller);
+  const options = readOptions(given, kinds, caller);
   const {
     algorithm,
     size,

@@ -4,8 +4,7 @@ import { readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
 import { describeCaller, errorsOf } from "../portable/error.ts";
-import type { WithNamedParameters } from "../portable/named-parameters.ts";
-import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
+import { checkOption, checkOptions, type GivenOptions, type WithModelDefaults } from "../portable/options.ts";
 import type { DefaultParameters } from "../portable/parameters.ts";
 import { createFileStorage } from "./file-storage.ts";
 import { waitForUnlock } from "./lock.ts";
@@ -67,7 +66,7 @@ export interface DefaultElectorOptions
 export function createElector(options: DefaultElectorOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;
 export function createElector<V extends Vocabulary>(
-  options: WithNamedParameters<NamedElectorOptions<V>, V>,
+  options: WithModelDefaults<NamedElectorOptions<V>, V>,
 ): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {

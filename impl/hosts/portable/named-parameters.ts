@@ -9,15 +9,9 @@
  * - Anywhere else a name stays, since released programs may rely on that. The host gives a warning.
  */
 import type { Protocol } from "../../../spec/protocol.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
-import { findPlaces, isCollection, type Mention, replaceNames, type WithNames } from "../parameter-names.ts";
+import { findPlaces, isCollection, type Mention, replaceNames } from "../parameter-names.ts";
 import { numberOf } from "./names.ts";
-
-/** The same options, with names of processes in `parameters`. */
-export type WithNamedParameters<Options, V extends Vocabulary> = Omit<Options, "parameters"> & {
-  readonly parameters: NoInfer<WithNames<Partial<V["Parameters"]>>>;
-};
 
 /**
  * The parameters with numbers in place of names, and a warning for each name that has stayed.

@@ -11,6 +11,7 @@ import { type Kind, warnOfIgnored } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
+import type { WithNames } from "../parameter-names.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { isOurName } from "../wrappers.ts";
@@ -30,10 +31,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   >;
   /**
    * Validates a message of your `algorithm`. Each of our models and each copy has such a test, except `raft-log`, whose
-   * log needs a host that applies it.
+   * log needs a host that applies it. `createElector` lets you leave it out: see {@link WithModelDefaults}.
    * @defaultValue the `isMessage` of the model
    */
-  readonly isMessage?: MessageTest<V>;
+  readonly isMessage: MessageTest<V>;
   /**
    * The time between two heartbeats, in milliseconds above 0. It must be several times as long as a message and a write
    * take. Give all processes the same tick, and stop them all to change it.
@@ -95,6 +96,12 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   readonly onError?: (error: unknown) => void;
 }
 
+/** The same options, in which `isMessage` and parameters may be left out, and `parameters` may have names of processes. */
+export type WithModelDefaults<Options, V extends Vocabulary> = Omit<Options, "isMessage" | "parameters"> & {
+  readonly isMessage?: MessageTest<V>;
+  readonly parameters?: NoInfer<V["Parameters"] | WithNames<Partial<V["Parameters"]>>>;
+};
+
 /** The types of the options. `id` is a number or a name. */
 export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id" | "processes", Kind>> = {
   id: "unknown",
@@ -121,7 +128,7 @@ export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
 
 /** The checked options. */
 export interface Checked {
-  readonly options: CommonOptions<Vocabulary> & { readonly isMessage: MessageTest };
+  readonly options: CommonOptions<Vocabulary>;
   readonly id: ProcessId;
   readonly cluster: string;
   /** All processes: numbers in ascending order, and then names as they were listed. */
