@@ -192,7 +192,7 @@ test("A minority elects again when the other list is corrected", async () => {
 
 describe("Without the guard, stoller with [self, ...peers]", () => {
   const unguarded: Protocol = {
-    ...registry.stoller!.model.protocol,
+    ...registry["stoller"]!.model.protocol,
     hostRequirements: () => ({ needs: [], lacks: [] }),
   };
 
