@@ -29,6 +29,14 @@ export function describeOtherSetting(
   );
 }
 
+/** The same error, if one process has replaced the names in its parameters by numbers, and the other has not. */
+export function describeIgnoredNames({ self, other }: Readonly<Record<"self" | "other", string>>): HostError {
+  const what = `process ${self} and process ${other} have the same parameters, but only one of them reads the names of processes in these`;
+  const cause = "Version 0.5.0 and earlier ignore such names, and so does a protocol without namesInParameters.";
+  const remedy = "Stop all processes, and then start them with the same version and protocol.";
+  return new HostError("parameters", `${what}\nThey do not talk to each other. ${cause} ${remedy}`);
+}
+
 /** The warning after the removal of a majority, if `firstEpoch` replaces the clock. */
 export function describeRepeatedEpochs(): HostError {
   const what = "epochs may repeat, since the removed processes could elect without the others";

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import { isOmniPaxosMessage } from "../../algorithms/omni-paxos/index.ts";
@@ -49,12 +49,63 @@ describe.for(cases)("%s, case %#", ([algorithm, write]) => {
     expect([JSON.stringify(read).includes("web-"), warnings]).toEqual([false, []]);
   });
 
-  test("a misspelt name is refused", async () => {
-    const misspelt = write((name) => name.replace("-1", "-l"));
-    await expect(start(algorithm, misspelt)).rejects.toMatchObject({
-      code: "option",
-      message: expect.stringMatching(/parameters\.\w+ names "web-l", which is no process\nGive one of web-0, web-1/),
+  const misspelt = write((name) => name.replace("-1", "-l"));
+  const message = expect.stringMatching(
+    /parameters\.\w+ names "web-l", which is no process\nGive one of \[?web-0, ?web-1/,
+  );
+
+  if (["chang-roberts", "omni-paxos", "raft", "zookeeper"].includes(algorithm)) {
+    test("a name that is no process gives a warning, and the reducer gets it as in 0.5.0", async () => {
+      const { read, warnings } = await start(algorithm, misspelt);
+      expect(read).toMatchObject(misspelt);
+      expect(warnings).toEqual([message]);
     });
+  } else {
+    test("a name that is no process is refused, since the algorithm cannot work with it", async () => {
+      await expect(start(algorithm, misspelt)).rejects.toMatchObject({ code: "option", message });
+    });
+  }
+});
+
+test.for([
+  { priority: { gone: 1 } },
+  { log: { gone: { term: 1, index: 1 } } },
+  { learners: ["gone"] },
+  { witnesses: ["gone"] },
+])("The default algorithm refuses %j as in 0.5.0", async (parameters) => {
+  await expect(new NamedCluster().start("web-0", { parameters })).rejects.toThrow('"gone", which is no process');
+});
+
+describe("Omni-Paxos beside a process that ignores names, as 0.5.0 does", () => {
+  const ignoring = {
+    ...omniPaxosModel,
+    protocol: { ...omniPaxosModel.protocol, namesInParameters: { priority: "text" } },
+  };
+
+  async function meet(earlier: object, later: object): Promise<NamedCluster> {
+    const cluster = new NamedCluster();
+    await cluster.start("web-0", { algorithm: ignoring, parameters: { priority: earlier } });
+    await vi.advanceTimersByTimeAsync(1000);
+    await cluster.start("web-1", { algorithm: omniPaxosModel, parameters: { priority: later } });
+    await vi.advanceTimersByTimeAsync(10_000);
+    return cluster;
+  }
+
+  test("is refused with the cause, since the two would give a ballot to different owners", async () => {
+    const { errors } = await meet({ "web-1": 5 }, { "web-1": 5 });
+    expect(errors.map(({ message }) => message)).toEqual([
+      "process web-1 and process web-0 have the same parameters, but only one of them reads the names of processes in these\nThey do not talk to each other. Version 0.5.0 and earlier ignore such names, and so does a protocol without namesInParameters. Stop all processes, and then start them with the same version and protocol.",
+    ]);
+  });
+
+  test("is refused with both values if these differ", async () => {
+    const { errors } = await meet({ "web-1": 5 }, { "web-1": 6 });
+    expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining('{"web-1":6}} here')]);
+  });
+
+  test("elects if the name is no process", async () => {
+    const { errors, electors } = await meet({ gone: 5 }, { gone: 5 });
+    expect([errors, electors.filter(({ reign }) => reign !== null).length]).toEqual([[], 1]);
   });
 });
 

@@ -4,14 +4,16 @@
  * A text that equals a name need not mean the process, and a reducer may read names itself. Only the protocol knows, so
  * its `namesInParameters` decides:
  *
- * - In a place that it declares, a name becomes its number, and any other text is refused as misspelt.
+ * - In a place that it declares, a name becomes its number. Any other text stays, like a number that is no process:
+ *   the algorithm refuses it, or the host warns.
  * - In a parameter that it declares to have no names, a name is refused.
  * - Anywhere else a name stays, since released programs may rely on that. The host gives a warning.
  */
 import type { Protocol } from "../../../spec/protocol.ts";
 import { HostError } from "../error.ts";
-import { findPlaces, isCollection, type Mention, replaceNames } from "../parameter-names.ts";
-import { numberOf } from "./names.ts";
+import { findPlaces, isCollection, listMentions, type Mention, replaceNames } from "../parameter-names.ts";
+import { type Names, numberOf } from "./names.ts";
+import { canonical } from "./terms.ts";
 
 /**
  * The parameters with numbers in place of names, and a warning for each name that has stayed.
@@ -44,12 +46,32 @@ export function numberParameters(
   return { parameters, warnings };
 }
 
-function findNumber({ parameter, name }: Mention, listed: readonly string[]): unknown {
-  if (listed.map(numberOf).includes(numberOf(name))) return numberOf(name);
-  // What an unknown number means is up to the algorithm.
-  if (typeof name === "number" || isNumeral(name)) return name;
-  const what = `parameters.${parameter} names ${JSON.stringify(name)}, which is no process`;
-  throw new HostError("option", `createElector: ${what}\nGive one of ${listed.join(", ")}.`);
+function findNumber({ name }: Mention, listed: readonly string[]): unknown {
+  return listed.map(numberOf).includes(numberOf(name)) ? numberOf(name) : name;
+}
+
+/** The error about a name that is no process; `null` if there is none. An algorithm would only ask for a number. */
+export function describeMisspeltName(
+  protocol: Protocol,
+  numbered: unknown,
+  listed: readonly string[],
+): HostError | null {
+  const misspelt = listMentions(protocol, numbered).find(({ name }) => typeof name === "string" && !isNumeral(name));
+  if (misspelt === undefined) return null;
+  const what = `parameters.${misspelt.parameter} names ${JSON.stringify(misspelt.name)}, which is no process`;
+  return new HostError("option", `createElector: ${what}\nGive one of ${listed.join(", ")}.`);
+}
+
+/** Whether two sets of parameters are equal once every name of a process in them is replaced by its number. */
+export function differOnlyInNames(ours: unknown, theirs: unknown, names: Names): boolean {
+  const toNumber = (text: string): string | number => (names.has(numberOf(text)) ? numberOf(text) : text);
+  const replace = (part: unknown): unknown => {
+    if (typeof part === "string") return toNumber(part);
+    if (typeof part !== "object" || part === null) return part;
+    if (Array.isArray(part)) return part.map(replace);
+    return Object.fromEntries(Object.entries(part).map(([key, each]) => [toNumber(key), replace(each)]));
+  };
+  return canonical(replace(ours)) === canonical(replace(theirs));
 }
 
 function isNumeral(name: string): boolean {

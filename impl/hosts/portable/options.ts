@@ -16,7 +16,7 @@ import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { isOurName } from "../wrappers.ts";
 import { HostError } from "./error.ts";
-import { numberParameters } from "./named-parameters.ts";
+import { describeMisspeltName, numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
 import { completeParameters } from "./parameters.ts";
@@ -187,7 +187,11 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
     parameters,
   } as Checked["options"];
   const own = { self: id, processes: ids, parameters: filled };
-  checkSetup(hosted, own, names);
+  try {
+    checkSetup(hosted, own, names);
+  } catch (error) {
+    throw describeMisspeltName(algorithm.protocol, filled, listed) ?? error;
+  }
   // The warnings come after that check. Otherwise they would give advice on a parameter that is only misspelt.
   const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
   for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));

@@ -8,8 +8,9 @@ import { epochAt } from "../../first-epoch.ts";
 import type { Requirements } from "../../needs.ts";
 import { Agreement, describeOtherOrder } from "../../one-order.ts";
 import type { Other } from "../connection.ts";
-import { describeOtherSetting, HostError } from "../error.ts";
+import { describeIgnoredNames, describeOtherSetting, HostError } from "../error.ts";
 import type { Kept } from "../kept.ts";
+import { differOnlyInNames } from "../named-parameters.ts";
 import type { Names } from "../names.ts";
 import { dependsOnOrder } from "../order.ts";
 import { canonical, difference, type Terms } from "../terms.ts";
@@ -170,6 +171,8 @@ export class Admission {
     const shown = (terms: Pick<Terms, "members" | "parameters">): string =>
       canonical(what === "members" ? terms.members.map((member) => this.#names.of(member)) : terms.parameters);
     const pair = { self: this.#names.of(this.#self), other: this.#names.of(other.id) };
+    if (what === "parameters" && this.#readsNamesOtherwise(theirs))
+      return { refusal, error: describeIgnoredNames(pair) };
     const error = describeOtherSetting(what, { ...pair, here: shown(ours), there: shown(theirs) });
     return { refusal, error };
   }
@@ -190,6 +193,13 @@ export class Admission {
   /** The warning about a process that lists this one, but is not listed here. Its name is not known. */
   describeUnlisted(): HostError {
     return this.#describeSplit("members", "a process that is not in its list");
+  }
+
+  /** An error shows names in place of numbers, so it would show the same parameters twice. */
+  #readsNamesOtherwise({ parameters }: Terms): boolean {
+    const ours = this.#fill(this.#parameters);
+    const theirs = this.#fill(parameters);
+    return canonical(ours) !== canonical(theirs) && differOnlyInNames(ours, theirs, this.#names);
   }
 
   #describeSplit(code: "members" | "parameters", whom: string): HostError {
