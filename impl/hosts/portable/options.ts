@@ -31,7 +31,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   >;
   /**
    * Validates a message of your `algorithm`. Each of our models and each copy has such a test, except `raft-log`, whose
-   * log needs a host that applies it. `createElector` lets you leave it out: see {@link WithModelDefaults}.
+   * log needs a host that applies it.
    * @defaultValue the `isMessage` of the model
    */
   readonly isMessage: MessageTest<V>;
