@@ -11,11 +11,12 @@ import { type Kind, warnOfIgnored } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
+import type { WithNames } from "../parameter-names.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { isOurName } from "../wrappers.ts";
 import { HostError } from "./error.ts";
-import { numberParameters } from "./named-parameters.ts";
+import { describeMisspeltName, numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
 import { completeParameters } from "./parameters.ts";
@@ -33,7 +34,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * log needs a host that applies it.
    * @defaultValue the `isMessage` of the model
    */
-  readonly isMessage?: MessageTest<V>;
+  readonly isMessage: MessageTest<V>;
   /**
    * The time between two heartbeats, in milliseconds above 0. It must be several times as long as a message and a write
    * take. Give all processes the same tick, and stop them all to change it.
@@ -95,6 +96,12 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   readonly onError?: (error: unknown) => void;
 }
 
+/** The same options, in which `isMessage` and parameters may be left out, and `parameters` may have names of processes. */
+export type WithModelDefaults<Options, V extends Vocabulary> = Omit<Options, "isMessage" | "parameters"> & {
+  readonly isMessage?: MessageTest<V>;
+  readonly parameters?: NoInfer<V["Parameters"] | WithNames<Partial<V["Parameters"]>>>;
+};
+
 /** The types of the options. `id` is a number or a name. */
 export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id" | "processes", Kind>> = {
   id: "unknown",
@@ -121,7 +128,7 @@ export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
 
 /** The checked options. */
 export interface Checked {
-  readonly options: CommonOptions<Vocabulary> & { readonly isMessage: MessageTest };
+  readonly options: CommonOptions<Vocabulary>;
   readonly id: ProcessId;
   readonly cluster: string;
   /** All processes: numbers in ascending order, and then names as they were listed. */
@@ -180,7 +187,11 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
     parameters,
   } as Checked["options"];
   const own = { self: id, processes: ids, parameters: filled };
-  checkSetup(hosted, own, names);
+  try {
+    checkSetup(hosted, own, names);
+  } catch (error) {
+    throw describeMisspeltName(algorithm.protocol, filled, listed) ?? error;
+  }
   // The warnings come after that check. Otherwise they would give advice on a parameter that is only misspelt.
   const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
   for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));

@@ -87,7 +87,7 @@ export class RunningProcess {
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
     this.#reincarnate(stored?.incarnation ?? 0);
-    if (this.#admission.mayTakePart) this.#startAlgorithm();
+    if (this.#admission.mayTakePart()) this.#startAlgorithm();
     else this.#wait();
   }
 
@@ -138,6 +138,7 @@ export class RunningProcess {
       afterTick: (then) => this.#setTimer(1, then),
       listMissing: () => this.#admission.missing,
       greet: (other) => this.#greet(other),
+      reconsider: () => this.#enqueue(() => this.#startOrWithdraw()),
     });
     this.#write(this.#durable, () => {});
   }
@@ -175,15 +176,15 @@ export class RunningProcess {
   #send(to: ProcessId, toIncarnation: number | null, message: unknown): void {
     const incarnation = this.#incarnation;
     const runner = this.#runner;
-    if (to !== this.#settings.cluster.self)
-      this.#post.send({ incarnation, to, toIncarnation, ...this.#admission.terms, message });
+    const terms = this.#admission.findTermsFor(to, toIncarnation);
+    if (to !== this.#settings.cluster.self) this.#post.send({ incarnation, to, toIncarnation, ...terms, message });
     else this.#enqueue(() => runner?.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));
   }
 
   #take(letter: Letter): void {
     const { from, incarnation, toIncarnation, message } = letter;
     if (toIncarnation !== null && toIncarnation > this.#incarnation) throw this.#describeSuccessor(from);
-    const isAccepted = this.#admission.judge(letter) && message !== undefined;
+    const isAccepted = this.#admission.judge(letter, this.#incarnation) && message !== undefined;
     // `onWarning` may have stopped the runner.
     if (this.#isStopped) return;
     if (isAccepted) this.#deliver(letter);
@@ -202,7 +203,7 @@ export class RunningProcess {
   }
 
   #startOrWithdraw(): void {
-    const { mayTakePart } = this.#admission;
+    const mayTakePart = this.#admission.mayTakePart(this.#waitingRoom?.ticks);
     if (mayTakePart && this.#waitingRoom !== null) this.#startAlgorithm();
     else if (!mayTakePart && this.#runner !== null) this.#withdraw();
   }
