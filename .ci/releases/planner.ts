@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- planner [TEXT]`: runs commands that choose their own searches, in turn with the latest release. It
  * prints their processor time and peak memory, and each answer that differs. It fails if an answer has become weaker.
+ * A wrong answer of the release may become undecided: `speed/answers.ts` has the rule.
  *
  * It does the same for a sample of mutants of the bench's elections, and for the museum's bugs without their bounds.
  *
@@ -8,12 +9,16 @@
  * questions that contain it.
  */
 import { ownMatrices, runCommand } from "../../model/bench/checker/commands.ts";
+import { registry } from "../../model/catalogue/registry.ts";
 import { chooseEffort, usualStatesOfACell } from "../../model/checker/decide/index.ts";
+import { findMissingRoom } from "../../model/checker/decide/room.ts";
 import type * as Checker from "../../model/checker/index.ts";
+import { isPath, loadModel } from "../../model/cli/load/load.ts";
 import { type Exhibit, exhibits, modelFrom, sourcesOf } from "../../model/museum/index.ts";
-import { bundleRelease } from "./build.ts";
+import type { Model } from "../../spec/model.ts";
+import { bundleRelease, root } from "./build.ts";
 import { findPackage, importEntry, scratch, type Version } from "./packages.ts";
-import { listChanges, type Result } from "./speed/answers.ts";
+import { type HasRoom, listChanges, type Result } from "./speed/answers.ts";
 import { writeMutants } from "./speed/mutants.ts";
 import { latestRelease } from "./table.ts";
 
@@ -26,12 +31,15 @@ interface Measured {
 
 interface Question {
   readonly name: string;
+  load(): Promise<Model>;
   ask(version: Version): Promise<Measured>;
 }
 
 function askCommand(command: string): Question {
+  const [, , , subject = ""] = command.split(" ");
   return {
     name: command,
+    load: async () => (isPath(subject) ? await loadModel(subject, root) : registry[subject]!).model,
     async ask(version) {
       const { output, ...costs } = runCommand(`${command} --json`, findPackage(version));
       return { ...costs, result: JSON.parse(output) };
@@ -41,11 +49,13 @@ function askCommand(command: string): Question {
 
 /** The planner must find the bug with the effort of a cell of the matrix. */
 function askAboutExhibit(exhibit: Exhibit): Question {
+  const load = (): Promise<Model> => modelFrom(sourcesOf(exhibit).buggy, exhibit);
   return {
     name: `museum: ${exhibit.name}`,
+    load,
     async ask(version) {
       const { decide } = await importEntry<typeof Checker>(version, "model");
-      const model = await modelFrom(sourcesOf(exhibit).buggy, exhibit);
+      const model = await load();
       const limits = { maxStates: usualStatesOfACell };
       const options = { ...limits, claims: [exhibit.claim], choice: chooseEffort(limits) };
       const begun = process.cpuUsage();
@@ -78,7 +88,7 @@ function compare(before: number, after: number, unit: string): string {
 }
 
 bundleRelease(latestRelease, findPackage(latestRelease));
-for (const { name, ask } of questions) {
+for (const { name, load, ask } of questions) {
   console.log(name);
   const released = await ask(latestRelease).catch((error: Error) => {
     if (!name.includes("mutant") || !error.message.includes("[protocol")) throw error;
@@ -88,8 +98,11 @@ for (const { name, ask } of questions) {
   const today = await ask("today");
   const memory = released.megabytes === undefined ? "" : `, ${compare(released.megabytes, today.megabytes!, "MB")}`;
   console.log(`  ${compare(released.cpuSeconds, today.cpuSeconds, "processor s")}${memory}`);
-  for (const { question, before, after, isWeaker } of listChanges(released.result, today.result)) {
-    console.log(`  ${isWeaker ? "WEAKER" : "stronger"}: ${question}: ${before} → ${after}`);
+  const model = await load();
+  const hasRoom: HasRoom = (scenario) => findMissingRoom(model, scenario, model.parameters) === null;
+  for (const { question, before, after, isWeaker } of listChanges(released.result, today.result, hasRoom)) {
+    const better = after === "undecided" ? "corrected" : "stronger";
+    console.log(`  ${isWeaker ? "WEAKER" : better}: ${question}: ${before} → ${after}`);
     if (isWeaker) process.exitCode = 1;
   }
 }

@@ -1,7 +1,16 @@
 import { expect, test } from "vitest";
-import { listChanges, type Result } from "./answers.ts";
+import { calmScenario } from "../../../model/checker/index.ts";
+import { type HasRoom, listChanges, type Result } from "./answers.ts";
 
 const checked = (verdict: string): Result => ({ verdicts: [{ claim: "safe", verdict }] });
+
+/** The faults of these tests hold back so many messages that the bound must allow ten. */
+const hasRoom: HasRoom = ({ bounds }) => bounds["inflight"]! >= 10;
+
+/** The checker has chosen the bound. */
+function bounded(inflight: number, verdict = "holds within bounds"): Result {
+  return { scenario: calmScenario, verdicts: [{ claim: "safe", verdict, bounds: { inflight } }] };
+}
 
 function recovering(word: string, isWithinBounds = false): Result {
   return { rows: [{ cells: [{ crisis: "calm", verdicts: [], answers: { recovery: { word, isWithinBounds } } }] }] };
@@ -14,8 +23,12 @@ test.each<[string, Result, Result, readonly boolean[]]>([
   ["a lost violation", checked("violated"), checked("holds within bounds"), [true]],
   ["a contradiction", checked("holds"), checked("violated"), [true]],
   ["a missing claim", checked("holds"), { verdicts: [] }, [true]],
+  ["a lost verdict within a bound that has room", bounded(10), checked("undecided"), [true]],
+  ["a lost verdict within a bound that cuts the faults short", bounded(9), checked("undecided"), [false]],
+  ["a lost violation within such a bound", bounded(9, "violated"), checked("undecided"), [true]],
+  ["a bound that now cuts the faults short", bounded(10), bounded(9), [true]],
   ["a worse failure", recovering("loops"), recovering("stuck"), [false]],
   ["a recovery that now needs bounds", recovering("recovers"), recovering("recovers", true), [true]],
 ])("The comparison says whether %s is weaker", (_, released, today, expected) => {
-  expect(listChanges(released, today).map(({ isWeaker }) => isWeaker)).toEqual(expected);
+  expect(listChanges(released, today, hasRoom).map(({ isWeaker }) => isWeaker)).toEqual(expected);
 });

@@ -1,17 +1,18 @@
 /** Compares the answers in two results of `check --json` or `matrix --json`. A faster search must not say less. */
+import type { Scenario } from "../../../model/checker/index.ts";
 
-type Verdicts = readonly { readonly claim: string; readonly verdict: string }[];
+type Verdicts = readonly { readonly claim: string; readonly verdict: string; readonly bounds?: Scenario["bounds"] }[];
 
 interface Cell {
   readonly crisis: string;
-  readonly scenario?: { readonly lateTicks?: number; readonly extraTicks: number };
+  readonly scenario?: Scenario;
   readonly verdicts: Verdicts;
   readonly own?: Verdicts;
   readonly answers: { readonly recovery?: { readonly word: string; readonly isWithinBounds: boolean } | null };
 }
 
 export type Result =
-  | { readonly verdicts: Verdicts }
+  | { readonly verdicts: Verdicts; readonly scenario?: Scenario }
   | { readonly rows: readonly { readonly cells: readonly Cell[] }[] };
 
 export interface Change {
@@ -22,17 +23,24 @@ export interface Change {
   readonly isWeaker: boolean;
 }
 
-/** What a further search can make of an answer that is decided. */
+/** Whether the bound on messages of a scenario has room for its faults. */
+export type HasRoom = (scenario: Scenario) => boolean;
+
+/** Up to 0.5.0, the checker could choose such a bound. That answer is wrong, since the fault was not really tried. */
+const cutShort = "holds within a bound that cuts the faults short";
+
+/** What a further search or a correction can make of an answer that is decided. */
 const refinements: Readonly<Record<string, readonly string[]>> = {
+  [cutShort]: ["undecided", "holds within bounds", "holds", "violated"],
   "holds within bounds": ["holds", "violated"],
   "recovers within bounds": ["recovers", "loops", "refused", "stuck"],
   loops: ["refused", "stuck"],
   refused: ["stuck"],
 };
 
-export function listChanges(released: Result, today: Result): readonly Change[] {
-  const answers = new Map(listAnswers(today));
-  return listAnswers(released, listLongerFaults(released, today)).flatMap(([question, before]) => {
+export function listChanges(released: Result, today: Result, hasRoom: HasRoom): readonly Change[] {
+  const answers = new Map(listAnswers(today, hasRoom));
+  return listAnswers(released, hasRoom, listLongerFaults(released, today)).flatMap(([question, before]) => {
     const after = answers.get(question) ?? "undecided";
     const isWeaker = before !== "undecided" && !refinements[before]?.includes(after);
     return before === after ? [] : [{ question, before, after, isWeaker }];
@@ -55,22 +63,34 @@ function listCells(result: Result): readonly Cell[] {
 type Answer = readonly [question: string, answer: string];
 
 /** @param longer - the crises of which only the failures count, since a longer fault must still have them */
-function listAnswers(result: Result, longer: readonly string[] = []): readonly Answer[] {
-  if ("verdicts" in result) return listVerdicts("", result.verdicts);
+function listAnswers(result: Result, hasRoom: HasRoom, longer: readonly string[] = []): readonly Answer[] {
+  if ("verdicts" in result) return listVerdicts("", result, hasRoom);
   return listCells(result).flatMap((cell) =>
-    listAnswersOfCell(cell).filter(([, answer]) => !longer.includes(cell.crisis) || !/^(holds|recovers)/.test(answer)),
+    listAnswersOfCell(cell, hasRoom).filter(
+      ([, answer]) => !longer.includes(cell.crisis) || !/^(holds|recovers)/.test(answer),
+    ),
   );
 }
 
-function listAnswersOfCell({ crisis, verdicts, own = [], answers: { recovery } }: Cell): readonly Answer[] {
-  const { word = "undecided", isWithinBounds = false } = recovery ?? {};
+function listAnswersOfCell(cell: Cell, hasRoom: HasRoom): readonly Answer[] {
+  const { crisis, own = [], answers } = cell;
+  const { word = "undecided", isWithinBounds = false } = answers.recovery ?? {};
   return [
-    ...listVerdicts(`${crisis}, `, verdicts),
-    ...listVerdicts(`${crisis}, its claim `, own),
+    ...listVerdicts(`${crisis}, `, cell, hasRoom),
+    ...listVerdicts(`${crisis}, its claim `, { ...cell, verdicts: own }, hasRoom),
     [`${crisis}, recovery`, word === "recovers" && isWithinBounds ? "recovers within bounds" : word],
   ];
 }
 
-function listVerdicts(where: string, verdicts: Verdicts): readonly Answer[] {
-  return verdicts.map(({ claim, verdict }) => [`${where}“${claim}”`, verdict]);
+/** A verdict has `bounds` only if the checker has chosen them. */
+function listVerdicts(
+  where: string,
+  { verdicts, scenario }: Pick<Cell, "verdicts" | "scenario">,
+  hasRoom: HasRoom,
+): readonly Answer[] {
+  return verdicts.map(({ claim, verdict, bounds }) => {
+    const isChosen = verdict === "holds within bounds" && bounds?.["inflight"] !== undefined;
+    const isCutShort = isChosen && !hasRoom({ ...scenario!, bounds: { ...scenario!.bounds, ...bounds } });
+    return [`${where}“${claim}”`, isCutShort ? cutShort : verdict];
+  });
 }
