@@ -27,6 +27,8 @@ export function findCommands(page: string, text: string): readonly Command[] {
     .flatMap((args): readonly Command[] => {
       const name = /\.\/[\w-]+\.ts\b/.exec(args)?.[0];
       if (name === undefined) return [{ page, args }];
-      return code === undefined ? [] : [{ page, args, file: { name, code } }];
+      // A file that `new` writes is not the program that the page shows.
+      const isCopy = [name, name.slice("./".length)].some((path) => text.includes(`interregnum new ${path}`));
+      return code === undefined || isCopy ? [] : [{ page, args, file: { name, code } }];
     });
 }

@@ -76,6 +76,12 @@ describe("The commands of a page", () => {
     ]);
   });
 
+  test("do not include one whose file comes from new", () => {
+    const text =
+      "```ts\nexport default 1;\n```\nnpx interregnum new own.ts --from raft\nnpx interregnum check ./own.ts";
+    expect(findCommands("page", text)).toEqual([]);
+  });
+
   test.each([
     "explore",
     "worker URL",
