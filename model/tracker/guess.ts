@@ -17,13 +17,14 @@
  * compares `state.lease.version` with `message(Put).lease.version`, and a client copies that to `state.seen`. So these are
  * the epochs. `state.lease.holder` is copied from `self`, so it is a name.
  */
+import { mostListEntries } from "../checker/all-epochs/index.ts";
 import { type Place, type Role, roots } from "./places.ts";
 import { type Maker, mapNumbers, plainMaker } from "./values.ts";
 
 /** A place with this many different numbers is seen to grow. No counter with fewer is worth a guess. */
 const manyNumbers = 12;
 
-/** A plain number or a list that exceeds this is taken to have no end. */
+/** A plain number that exceeds this is taken to have no end. */
 const tooMany = 24;
 
 /** A counter that is compared with a higher number, up to this one, may count to that number. */
@@ -146,7 +147,7 @@ export class Guess {
   };
 
   #observeList(items: readonly unknown[], place: Place): void {
-    if (items.length > tooMany) this.#longLists.add(place);
+    if (items.length > mostListEntries) this.#longLists.add(place);
     const isFalling = (item: unknown, i: number): boolean => i > 0 && (item as number) < (items[i - 1] as number);
     if (typeof items[0] === "number" && items.some(isFalling)) this.#mark(this.#unsorted, place);
   }

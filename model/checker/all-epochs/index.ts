@@ -11,6 +11,7 @@
  * | `answers.ts` | claims about states and steps, under all names of processes |
  * | `infinite-runs.ts`, `durations.ts` | lazy timers, fairness, and the second graph |
  * | `latest-leaders.ts` | stand-ins for the claims that remember every leader |
+ * | `lengths.ts` | lists that keep getting longer |
  * | `tracker.ts` | what takes the place of a declaration of epochs |
  *
  * This file chooses the claims that fit. If one fails a test, the search begins again without it. If the declared
@@ -41,10 +42,10 @@ import { ClaimRefusal, InputError } from "../util/errors.ts";
 import { isCommon } from "./common-claims.ts";
 import { suitsFairness } from "./infinite-runs.ts";
 import { findStandIn } from "./latest-leaders.ts";
-import type { Subject } from "./reduced-space.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
 import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
+export { mostListEntries } from "./lengths.ts";
 export { type Examination, type Setting, type Tracker, withTracker } from "./tracker.ts";
 export { type Findings, findTracker, type Tracking };
 
@@ -80,29 +81,40 @@ export function* searchAllEpochs(
   const tracking = isTracked(model) ? beginTracking(setting, options) : undefined;
   if (tracking === null) return "no yes";
   const subject = { ...setting, model: tracking?.model ?? model };
-  const isSymmetric = asymmetryOf(subject.model, scenario) === null;
   const adapt = (claim: Claim): Claim => tracking?.adapt(claim) ?? claim;
-  const search = (some: readonly Claim[], limits: SearchOptions): Generator<Progress, Outcome> => {
-    const withSymmetry = { ...subject, isSymmetric: isSymmetric && some.map(adapt).every(canBeRenamed) };
-    return searchAgainAndAgain(withSymmetry, prepare(some, adapt), limits, tracking);
+  const left = new Set(claims.filter((claim) => fits(adapt(claim))));
+  const onRefusal: SearchOptions["onRefusal"] = (error, refused) => {
+    for (const claim of refused) left.delete(claim);
+    options.onRefusal?.(error, refused);
   };
-  const fitting = claims.filter((claim) => fits(adapt(claim)));
-  const remembering = fitting.filter((claim) => hasOwnHistory(claim, scenario.nodes));
-  const plain = fitting.filter((claim) => !remembering.includes(claim));
-  if (remembering.length === 0 || plain.length === 0) return yield* search(fitting, options);
+  const search = (some: readonly Claim[]): Generator<Progress, Outcome> =>
+    searchAgainAndAgain(subject, prepare(some, adapt), { ...options, onRefusal }, tracking);
 
-  const { maxStates = mostGraphStates } = options;
-  const together = yield* search(fitting, { ...options, maxStates: Math.ceil(maxStates * shareTogether) });
-  if (together !== "too large") return together;
-  const first = yield* search(plain, options);
+  const together = yield* search([...left]);
+  if (together !== "too large" || !areMixed([...left], scenario)) return together;
+  const remembering = [...left].filter((claim) => hasOwnHistory(claim, scenario.nodes));
+  const plain = [...left].filter((claim) => !remembering.includes(claim));
+  const first = yield* search(plain);
   if (first === "too large") return first;
-  const second = yield* search(remembering, options);
+  const second = yield* search(remembering);
   if (typeof second === "string") return first;
   return first === "no yes" ? second : { ...first, kept: new Map([...first.kept, ...second.kept]) };
 }
 
-/** The part of the limit on states within which the model's own history variables share a graph with all other claims. */
-const shareTogether = 1 / 10;
+/**
+ * The states within which the model's own history variables share a graph with all other claims: a tenth of the limit.
+ * But a small graph is not divided. Its time goes into new calls, and each part would make and test them again.
+ */
+function limitTogether({ maxStates = mostGraphStates }: SearchOptions): number {
+  const statesOfASmallGraph = Math.min(maxStates, 50_000);
+  return Math.max(statesOfASmallGraph, Math.ceil(maxStates / 10));
+}
+
+/** Whether some claims have a history variable of their own, and others do not. */
+function areMixed(claims: readonly Claim[], { nodes }: Scenario): boolean {
+  const remembering = claims.filter((claim) => hasOwnHistory(claim, nodes));
+  return remembering.length > 0 && remembering.length < claims.length;
+}
 
 /** Whether a claim has a history variable other than those of the claims that apply to every protocol. */
 export function hasOwnHistory(claim: Claim, nodes: number): boolean {
@@ -126,17 +138,20 @@ function beginTracking(setting: Setting, { onRefusal, isGrowing = false }: Searc
  * @param originals - the result of {@link prepare}
  */
 function* searchAgainAndAgain(
-  subject: Subject,
+  subject: Setting,
   originals: Map<Claim, Claim>,
   options: SearchOptions,
   tracking: Tracking | undefined,
 ): Generator<Progress, Outcome> {
-  let { isSymmetric } = subject;
+  let hasSymmetry = asymmetryOf(subject.model, subject.scenario) === null;
   while (originals.size > 0) {
+    const claims = [...originals.keys()];
+    const isSymmetric = hasSymmetry && claims.every(canBeRenamed);
+    const isMixed = areMixed([...originals.values()], subject.scenario);
+    const limits = isMixed ? { ...options, maxStates: limitTogether(options) } : options;
     try {
-      const claims = [...originals.keys()];
       const tracked = tracking && { tracked: { tracking, ...tracking.settle(claims) } };
-      const found = yield* searchOnce({ ...subject, isSymmetric, ...tracked }, claims, options);
+      const found = yield* searchOnce({ ...subject, isSymmetric, ...tracked }, claims, limits);
       if (typeof found === "string") return found;
       addToTally(subject.model, 0, found.kept.size > 0);
       return { ...found, kept: new Map([...found.kept].map(([claim, about]) => [originals.get(claim)!, about])) };
@@ -144,7 +159,7 @@ function* searchAgainAndAgain(
       if (!(thrown instanceof InputError)) throw thrown;
       const error = tracking?.reconsider(thrown) ?? thrown;
       if (error.code === "tracker-learned") continue;
-      const refused = listRefused(error, [...originals.keys()]);
+      const refused = listRefused(error, claims);
       options.onRefusal?.(
         error,
         refused.map((claim) => originals.get(claim)!),
@@ -152,7 +167,7 @@ function* searchAgainAndAgain(
       for (const claim of refused) originals.delete(claim);
       if (refused.length > 0) continue;
       if (!isSymmetric || !error.code.startsWith("symmetry")) break;
-      isSymmetric = false;
+      hasSymmetry = false;
     }
   }
   return "no yes";

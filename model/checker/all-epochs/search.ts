@@ -32,6 +32,7 @@ import { Answers } from "./answers.ts";
 import { Durations } from "./durations.ts";
 import { dropForgetful } from "./forgetful.ts";
 import { type BuildSecond, decideInfiniteRuns } from "./infinite-runs.ts";
+import { Lengths } from "./lengths.ts";
 import { ReducedSpace, type Subject } from "./reduced-space.ts";
 
 /** The limits of a search. `maxStates` applies to each graph. */
@@ -132,7 +133,7 @@ export function* searchOnce(
   };
 }
 
-/** Builds a graph until it is whole, reaches a limit, or `isInVain`. Yields progress. */
+/** Builds a graph until it is whole, reaches a limit, has a list without end, or `isInVain`. Yields progress. */
 function* build(
   graph: Graph<Vocabulary>,
   reduced: ReducedSpace,
@@ -140,10 +141,12 @@ function* build(
   isInVain: () => boolean = () => false,
 ): Generator<Progress, { readonly isWhole: boolean; readonly progress: Progress }> {
   let progress: Progress = { states: 0, transitions: 0, depth: 0, frontier: 0 };
+  const lengths = new Lengths(reduced.space);
   try {
     for (progress of graph.build(0, limits)) {
       if (isInVain() || countWork(progress) > maxWork) return { isWhole: false, progress };
       reduced.keepUp();
+      if (lengths.keepGrowing()) return { isWhole: false, progress };
       yield progress;
     }
     return { isWhole: graph.unfinished === null, progress };
