@@ -140,6 +140,25 @@ test("The opening explains the term and the fencing token before it uses them", 
   expect(introduction).toContain("[fencing token](../concepts/glossary.md#fencing-token) is");
 });
 
+test.each(rows.filter(({ id, algorithm }) => id === algorithm))(
+  "The opening on $id speaks of requests exactly if its table leaves them out",
+  async ({ id, model }) => {
+    const [, opening] = (await getPages()).get(`invariants/${id}.md`)!.split(/^## /m);
+    const hasRequests = model.requests !== undefined;
+    expect(opening!.includes("was checked without [requests]")).toBe(hasRequests);
+    const checked = opening!.match(/Checked (for all \w+ )?in \d+ scenarios?[^.]*/g) ?? [];
+    expect(checked.filter((sentence) => sentence.endsWith("without requests") !== hasRequests)).toEqual([]);
+  },
+);
+
+test("A violation that needs a request stands in the opening and in the table of faults", async () => {
+  const page = (await getPages()).get("invariants/viewstamped.md")!;
+  const claim = "[leaders have what is committed](#leaders-have-what-is-committed)";
+  expect(/^- \*\*Disk loss.*/m.exec(page)![0]).toContain(`Violated, and not promised here: ${claim} (with a request)`);
+  expect(page).toContain(`${claim} |\n| --- |`);
+  expect(/^\| amnesia \|.*/m.exec(page)![0]).toMatch(/\| \(✗\) \|$/);
+});
+
 test("The legend of a table of faults explains only marks of that table", async () => {
   const all = [...(await getPages())].flatMap(([file, page]) =>
     [...page.matchAll(/((?:^\| fault \| \[.*\n(?:\|.*\n)+\n)+)((?:- .*\n)*)/gm)].map((found) => ({ file, found })),

@@ -67,6 +67,16 @@ export function isVariant({ row, algorithm }: Entry): boolean {
   return row !== algorithm;
 }
 
+/** The id of the entry that explores a cell of the matrix again with a request. Only some cells have one. */
+export function nameWithRequest(cell: string): string {
+  return `${cell}, with a request`;
+}
+
+/** Whether an entry has no run with a request, although its model declares some. */
+export function leavesOutRequests({ model, scenario }: Pick<Entry, "model" | "scenario">): boolean {
+  return model.requests !== undefined && scenario.requests === 0;
+}
+
 /** Whether the options have left an entry its fault. */
 export function hasItsFault({ missingFault }: Entry): boolean {
   return missingFault === undefined;

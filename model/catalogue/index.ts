@@ -16,7 +16,7 @@ import { raftLogEntries } from "./algorithms/raft-log.ts";
 import { raftProductionEntries } from "./algorithms/raft-production.ts";
 import { ringEntries } from "./algorithms/rings.ts";
 import { listCrises, scenarioOf } from "./crises.ts";
-import type { Entry, Row } from "./entry.ts";
+import { type Entry, nameWithRequest, type Row } from "./entry.ts";
 import { fencingEntries } from "./fencing/entries.ts";
 import raftElection from "./known/raft-election.ts";
 import twoPhaseCommit from "./known/two-phase-commit.ts";
@@ -93,6 +93,26 @@ const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, 
     scenario: { ...cell.scenario, missedTicks, bounds: {} },
     relativeEpochs,
     why: "a short pause needs no bounds",
+  };
+});
+
+/** The cells that are also explored with a request, and why. What a request violates there counts for the cell. */
+const requestedCells: Readonly<Record<string, string>> = {
+  "viewstamped, crash and return": "a client's operation survives a crash",
+  "viewstamped, amnesia": "a primary that has lost its disk leads again without a client's operation",
+};
+
+const cellsWithRequest: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, promise: _promise, ...cell }) => {
+  const why = requestedCells[cell.id];
+  if (why === undefined) return [];
+  return {
+    ...cell,
+    id: nameWithRequest(cell.id),
+    title: `${cell.crisis}, with a request`,
+    row: null,
+    crisis: null,
+    scenario: { ...cell.scenario, requests: 1, bounds: {} },
+    why,
   };
 });
 
@@ -212,6 +232,7 @@ export const catalogue: readonly Entry[] = [
   ...leases,
   ...raftAsynchronous,
   ...shortPauses,
+  ...cellsWithRequest,
   ...fencingEntries,
   ...votersEntries,
 ];

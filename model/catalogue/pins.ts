@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../package-root.ts";
-import type { Pin } from "./entry.ts";
+import { nameWithRequest, type Pin } from "./entry.ts";
 import { nameImplying } from "./leaders.ts";
 import type { Recovery } from "./recoveries.ts";
 
@@ -40,9 +40,16 @@ export const heldInAllEpochs: Readonly<Record<string, readonly string[]>> = JSON
 
 /** The verdict that a page shows for a claim. */
 export function findVerdict(id: string, claim: string): string {
+  if (needsRequest(id, claim)) return "violated";
   const verdict = findBoundedVerdict(id, claim);
   const isLifted = verdict.startsWith("holds within bounds") && heldInAllEpochs[id]?.includes(claim) === true;
   return isLifted ? "holds" : verdict;
+}
+
+/** Whether a claim is violated in a cell only with a request. */
+export function needsRequest(id: string, claim: string): boolean {
+  const isViolated = (verdict: string | undefined): boolean => verdict?.startsWith("violated,") === true;
+  return isViolated(pinned[nameWithRequest(id)]?.verdicts[claim]) && findBoundedVerdict(id, claim).startsWith("holds");
 }
 
 /**

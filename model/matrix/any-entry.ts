@@ -34,6 +34,7 @@ import {
   createFacts,
   EpochGraphs,
   findWiderScenario,
+  hasRequests,
   isRefutable,
   lengthenFault,
   raiseBounds,
@@ -91,9 +92,21 @@ export function* decideClaims(
   return { ...decision, verdicts };
 }
 
-/** Whether a bound has cut off runs with requests, and no others. */
+/** Whether runs with requests, and no others, were cut off: by a bound, or by code that cannot be followed in all terms. */
 export function isCutWithRequests({ withRequests }: Verdict): boolean {
-  return withRequests !== undefined && withRequests.withinBounds > withRequests.same;
+  if (withRequests === undefined) return false;
+  return withRequests.obstacle !== undefined || countRequestsWithinBounds(withRequests) > withRequests.same;
+}
+
+/** Whether a verdict says nothing about the requests that a model has, not even within bounds. */
+export function lacksRequests(model: Model, search: Exploration, { withRequests }: Verdict): boolean {
+  const most = withRequests === undefined ? 0 : countRequestsWithinBounds(withRequests);
+  return search.scenario.requests === 0 && most === 0 && hasRequests(model, search);
+}
+
+/** With how many requests a claim holds within any bounds. */
+function countRequestsWithinBounds({ withinBounds, narrower }: NonNullable<Verdict["withRequests"]>): number {
+  return Math.max(withinBounds, narrower?.requests ?? 0);
 }
 
 /** The entry with enough ticks to replace a leader. Yields progress. */

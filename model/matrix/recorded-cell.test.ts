@@ -6,7 +6,7 @@ import { catalogue } from "../catalogue/index.ts";
 import { registry } from "../catalogue/registry.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { type Decision, exploring, judge } from "../checker/index.ts";
-import { listWeakerAnswers } from "../cli/test/fixtures/pages.ts";
+import { listFalsePasses, listWeakerAnswers } from "../cli/test/fixtures/pages.ts";
 import { decideWithCell } from "./recorded-cell.ts";
 
 /** The decision for a cell, if the planner gives up at once. */
@@ -22,6 +22,7 @@ function decideAlone(id: string, stopped: Decision["stopped"] = "states"): Decis
     }),
   );
   expect(listWeakerAnswers(cell, decision)).toEqual([]);
+  expect(listFalsePasses(cell, decision)).toEqual([]);
   return decision;
 }
 

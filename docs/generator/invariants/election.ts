@@ -1,5 +1,6 @@
 /** What the crisis matrix says about an algorithm, for the opening of its page. */
-import type { Row } from "../../../model/catalogue/index.ts";
+import { leavesOutRequests } from "../../../model/catalogue/entry.ts";
+import { findRecorded, type Row } from "../../../model/catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../../../model/catalogue/pins.ts";
 import { mapOf } from "../../../model/matrix/map.ts";
 import { electsInMinority, type MinorityAnswer } from "../../../model/matrix/minority.ts";
@@ -21,7 +22,13 @@ const minorityRemarks: Readonly<Record<MinorityAnswer, readonly string[]>> = {
 export function readElection(row: Row): Election {
   const answers = Object.values(map[row.id]!).map(({ crisis, marks: [leaders, recovery] }) => {
     const asksMinority = crisis === partition.name && leaders.word === "fenced";
-    return { fault: crisis, leaders, recovery, remarks: asksMinority ? minorityRemarks[electsInMinority(row)] : [] };
+    const lacksRequests = leavesOutRequests(findRecorded(row.id, crisis)!);
+    return {
+      fault: crisis,
+      leaders: { ...leaders, lacksRequests },
+      recovery: { ...recovery, lacksRequests },
+      remarks: asksMinority ? minorityRemarks[electsInMinority(row)] : [],
+    };
   });
   return {
     answers,

@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { findCondition } from "../../../model/catalogue/conditions/index.ts";
+import { leavesOutRequests } from "../../../model/catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../model/catalogue/index.ts";
-import { findVerdict } from "../../../model/catalogue/pins.ts";
+import { findVerdict, needsRequest } from "../../../model/catalogue/pins.ts";
 import { isLuckIn } from "../../../model/catalogue/promised.ts";
 import { isProvedIn } from "../../../model/catalogue/proved.ts";
 import { isClaimedIn, whyNotTested } from "../../../model/checker/explore/tested.ts";
@@ -69,6 +70,7 @@ export function readFindings(entry: Entry): readonly Finding[] {
       ...(reason === undefined ? { verdict: verdictOf(name) } : { verdict: "not tested", reason }),
       claimed: isClaimedIn(claim, explored, model),
       isLuck: isLuckIn(entry, name),
+      ...(needsRequest(id, name) ? { needsRequest: true } : { lacksRequests: leavesOutRequests(entry) }),
       steps: steps === undefined ? null : Number(steps),
       ...(reason === undefined && verdictOf(name) !== "violated" && isProvedIn(name, entry) ? { isProved: true } : {}),
     };

@@ -51,6 +51,8 @@ export interface Verdict {
     readonly same: number;
     readonly withinBounds: number;
     readonly narrower?: { readonly requests: number; readonly bounds: Scenario["bounds"] };
+    /** Set by the commands: what the code does with more than `same` requests that they cannot decide for all terms. */
+    readonly obstacle?: string;
   };
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
   readonly claimed: boolean;

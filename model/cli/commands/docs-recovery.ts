@@ -1,6 +1,8 @@
 /** The section of a page on whether an election recovers from each fault. */
 
 import { partition } from "../../../spec/crisis.ts";
+import { hasRequests } from "../../checker/decide/index.ts";
+import { lacksRequests } from "../../matrix/any-entry.ts";
 import {
   type CellResult,
   foundIn,
@@ -12,7 +14,7 @@ import {
 import { formatMark, isOpen, type Mark, markOf, markRecovery, markSafety } from "../../matrix/marks.ts";
 import { countTicks, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
-import type { FaultAnswers } from "../../output/pages/subject.ts";
+import type { Answer, FaultAnswers } from "../../output/pages/subject.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { breachCommandOf } from "../report/found.ts";
 import { describeBounds } from "../report/left-out.ts";
@@ -40,8 +42,8 @@ function findCells(faults: readonly Gathered[], question: PageQuestion): readonl
 
 /** The answers of `matrix` under one fault. */
 interface FaultMarks extends FaultAnswers {
-  readonly leaders: Mark;
-  readonly recovery: Mark;
+  readonly leaders: Mark & Answer;
+  readonly recovery: Mark & Answer;
 }
 
 /** How many can lead under each fault, and whether one leads again. */
@@ -50,10 +52,25 @@ export function listAnswers(faults: readonly Gathered[], question: PageQuestion)
   return faults.map(({ entry: { crisis } }) => {
     const cell = cells.find(({ entry }) => entry.crisis === crisis);
     if (cell === undefined) return { fault: crisis!, leaders: markOf("undecided"), recovery: markOf("undecided") };
-    const leaders = markSafety(safetyOf(cell));
+    const { entry, exploration } = cell;
+    const holding = exploration.verdicts.filter(
+      ({ kind, verdict }) => kind !== "sometimes" && verdict.startsWith("holds"),
+    );
+    const leaders = {
+      ...markSafety(safetyOf(cell)),
+      lacksRequests: holding.some((one) => lacksRequests(entry.model, exploration, one)),
+    };
+    const recovery = { ...markRecovery(recoveryOf(cell)), lacksRequests: lacksRequestsForRecovery(cell) };
     const remarks = crisis === partition.name && leaders.word === "fenced" ? [minorityIsOpen] : [];
-    return { fault: crisis!, leaders, remarks, recovery: markRecovery(recoveryOf(cell)) };
+    return { fault: crisis!, leaders, remarks, recovery };
   });
+}
+
+function lacksRequestsForRecovery({
+  entry,
+  recovery: { exploration, withRequests = 0 },
+}: CellResult & RecoveryResult): boolean {
+  return exploration.scenario.requests === 0 && withRequests === 0 && hasRequests(entry.model, exploration);
 }
 
 /** Markdown: the word of `matrix` for each fault, a legend, and the commands that show the failures. */

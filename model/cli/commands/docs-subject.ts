@@ -7,12 +7,13 @@ import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election
 import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
 import { findCrisis } from "../../catalogue/crises.ts";
+import type { Entry } from "../../catalogue/entry.ts";
 import { isLuckIn } from "../../catalogue/promised.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
 import { findSource, isOpenClaim, usualStatesOfACell } from "../../checker/decide/index.ts";
-import type { Exploration } from "../../checker/index.ts";
+import type { Decision, Exploration, Verdict } from "../../checker/index.ts";
 import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
-import { isCutWithRequests } from "../../matrix/any-entry.ts";
+import { isCutWithRequests, lacksRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
 import { formatMark } from "../../matrix/marks.ts";
 import { describeCast } from "../../output/pages/common-faults.ts";
@@ -34,7 +35,7 @@ import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
 import { checkCommand, listChanges, writeFairness } from "../report/check-command.ts";
-import { describeBounds, describeNarrowBounds } from "../report/left-out.ts";
+import { describeBounds, describeNarrowBounds, isForAllTermsWithoutRequests } from "../report/left-out.ts";
 import { markOpen } from "../report/own-claims.ts";
 import type { Found } from "./docs-explore.ts";
 import { origin } from "./docs-files.ts";
@@ -148,6 +149,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
     narrow: describeNarrowBounds(decision),
     findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }, index) => ({
       ...{ claim, claimed, steps, isLuck: isLuckIn(entry, claim) },
+      ...describeRequests(entry, decision, verdicts[index]!),
       ...(isOpenClaim(verdicts[index]!) &&
         notTested === undefined && { outlook: formatMark(markOpen(verdicts[index]!)) }),
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
@@ -157,6 +159,16 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       const verdict = verdicts.find((one) => one.claim === claim) ?? {};
       return `${checkCommand(withBoundsOf(explored, verdict))}${writeFairness(explored, verdict)} ${writeClaimOption(claim, claims)}`;
     },
+  };
+}
+
+/** What requests have to do with a result. */
+function describeRequests({ model }: Entry, decision: Decision, verdict: Verdict): Partial<Finding> {
+  const { requests } = (findSource(verdict.claim, decision.trial) ?? decision).scenario;
+  if (verdict.verdict === "violated") return { needsRequest: requests > 0 && decision.scenario.requests === 0 };
+  return {
+    lacksRequests: lacksRequests(model, decision, verdict),
+    isWholeWithoutRequests: isCutWithRequests(verdict) && isForAllTermsWithoutRequests(verdict),
   };
 }
 

@@ -23,6 +23,11 @@ export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<De
   return withRequests.withinBounds > 0 ? " without requests" : " without requests; undecided with them";
 }
 
+/** Whether requests were tried, and a verdict for all terms stands only for the runs without them. */
+export function isForAllTermsWithoutRequests({ trackedFields, withRequests }: Verdict): boolean {
+  return trackedFields !== undefined && withRequests?.same === 0;
+}
+
 /** What to say if the given bounds leave no room for a second leader, or for the messages that the faults hold back. */
 export function describeNarrowBounds(decision: Decision): string | undefined {
   const { boundsWithoutFailover, scenario, trial } = decision;

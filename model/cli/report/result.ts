@@ -9,7 +9,7 @@ import type { ExitStatus } from "../process/stage.ts";
 import type { Paint } from "../process/terminal.ts";
 import { describeAlarms } from "./alarms.ts";
 import { describeGrowth, growthInWords } from "./growth.ts";
-import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
+import { countRequests, holdsWithinChosenBounds, isForAllTermsWithoutRequests, writeBounds } from "./left-out.ts";
 import { isUntested } from "./own-claims.ts";
 import {
   type Advice,
@@ -89,7 +89,8 @@ function explainUnpromised({ verdicts }: Decision): string {
 }
 
 /** What a verdict for all terms covers, if there is one. */
-function describeAllTerms({ verdicts, scenario, stopped }: Decision): readonly string[] {
+function describeAllTerms(result: Decision): readonly string[] {
+  const { verdicts, scenario, stopped } = result;
   const fields = [...new Set(verdicts.flatMap((one) => (one.verdict === "holds" && one.trackedFields) || []))];
   if (fields.length === 0 || stopped === "interrupted") return [];
   const processes = counted(scenario.nodes, "process", "processes");
@@ -97,8 +98,17 @@ function describeAllTerms({ verdicts, scenario, stopped }: Decision): readonly s
   if (verdicts.some((one) => isRefutable(one) && one.verdict !== "holds"))
     return [`What holds for all terms was checked only for ${processes}, and ${faults}.`];
   return [
-    `Your code only compares, copies and raises ${quoteAll(fields)}, so every term is covered. But that is only for ${processes}, and ${faults}.`,
+    `${nameFollowedCode(result)} only compares, copies and raises ${quoteAll(fields)}, so every term is covered. But that is only for ${processes}, and ${faults}.`,
   ];
+}
+
+/** The subject of a sentence on the code that the tracker has followed. More requests may reach other code. */
+function nameFollowedCode({ verdicts, scenario, requests }: Decision): string {
+  if (requests === undefined && scenario.requests === 0) return "Your code";
+  const tracked = verdicts.filter((one) => isRefutable(one) && one.trackedFields !== undefined);
+  const counts = tracked.map(({ withRequests }) => withRequests?.same ?? 0);
+  const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
+  return most === 0 ? "Without requests, your code" : `With ${countRequests(most)}, your code`;
 }
 
 function chooseWord({ verdicts, stopped }: Decision, status: ExitStatus): string {
@@ -117,6 +127,7 @@ const outcomes = {
   looping: ["may loop", "may loop"],
   undecided: ["is undecided", "are undecided"],
   forAllTerms: ["holds for all terms", "hold for all terms"],
+  withoutRequests: ["holds for all terms without requests", "hold for all terms without requests"],
   holding: ["holds", "hold"],
   bounded: ["holds within bounds", "hold within bounds"],
   untested: ["was not tested", "were not tested"],
@@ -130,6 +141,7 @@ function findOutcome(one: Verdict): keyof typeof outcomes {
   if (isOpenClaim(one)) return (one.longRun ?? one.longWalk) === undefined ? "undecided" : "looping";
   if (isUntested(one)) return "untested";
   if (one.verdict !== "holds") return "bounded";
+  if (isForAllTermsWithoutRequests(one)) return "withoutRequests";
   return one.trackedFields === undefined ? "holding" : "forAllTerms";
 }
 

@@ -15,7 +15,7 @@ import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
 import { listChanges } from "./check-command.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { countRequests, describeBounds, qualifyRequests } from "./left-out.ts";
+import { countRequests, describeBounds, isForAllTermsWithoutRequests, qualifyRequests } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
@@ -133,11 +133,12 @@ function describeClaim(result: Verdict, decision: Decision, advice: Advice): str
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
+  const briefly = result.verdict === "holds" && isForAllTermsWithoutRequests(result) ? " without requests" : "";
   // A claim without premises is only a question. But two leaders of a built-in algorithm would look like a bug.
   const isSplit = !isOwn && result.claim === atMostOneLeads().name && result.verdict === "violated";
   const premises = claimed || (isNamed && under.length === 0 && !isSplit) ? "" : describeGap(under, scenario);
   return [
-    outcomeOf(result) + (hasNotes ? conditionOf(result, scenario) + requests : ""),
+    outcomeOf(result) + (hasNotes ? conditionOf(result, scenario) + requests : briefly),
     proved.includes(result.claim) ? (result.verdict === "holds" ? "proved" : "proved without bounds") : "",
     describeOutlook(result, scenario),
     remark,

@@ -88,6 +88,64 @@ test("if the tracker gives up, the report names the expression, its line and the
   expect(out).not.toContain("for all terms");
 });
 
+describe("a request that looks at the size of a term", { tags: "long" }, () => {
+  const obstacle = "`voter.term >= 100` in compact.mjs:2 depends on the size of a term";
+
+  /** Writes an election whose request runs this expression, and returns its path. */
+  function saveElection(name: string, compact: string): string {
+    const source = `import votes from "${join(import.meta.dirname, "../../bench/checker/undeclared/votes.ts")}";
+      const compact = (voter) => (${compact});
+      const step = (cluster, voter, event) =>
+        event.type === "request" ? [compact(voter)] : votes.protocol.step(cluster, voter, event);
+      export default { ...votes, protocol: { ...votes.protocol, step }, requests: () => ["compact"] };`;
+    writeFileSync(join(directory, `${name}.mjs`), source);
+    return `./${name}.mjs`;
+  }
+
+  const saveResetting = (): string =>
+    saveElection("compact", "voter.term >= 100 ? { ...voter, term: 0, hasVoted: false } : voter");
+
+  test("is named by `check`, which speaks only of runs without requests", async () => {
+    const { status, out } = await run("check", saveResetting());
+    expect(status).toBe(0);
+    expect(out).toContain("✓ one leader per epoch: holds for all terms without requests");
+    expect(out).not.toMatch(/for all terms(?! without requests)/);
+    expect(out).toContain("Without requests, your code only compares");
+    expect(out).toContain(`With requests, ${obstacle}, so not all terms were checked.`);
+  });
+
+  test("gives the cells of `matrix` their ≤", async () => {
+    const { out } = await run("matrix", saveResetting(), "--crisis", "calm", "--crisis", "partition");
+    expect(out).toMatch(/calm one ≤ .*holds ≤ .*partition fenced ≤ .*holds ≤/);
+    expect(out).not.toContain("for all terms");
+    expect(out).toContain(obstacle);
+  });
+
+  test("limits the opening and the evidence of a page", async () => {
+    const pages = join(directory, "compact");
+    await run("docs", saveResetting(), "--crisis", "partition", "--out", pages);
+    const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+    expect(page).toContain("Holds: [one leader per epoch](#one-leader-per-epoch) (within bounds)");
+    expect(page).toMatch(/\| Checked within bounds in 1 scenario.* Without requests, it holds for all terms\. \|/);
+  });
+
+  test("is not suspected in a request that does nothing", async () => {
+    const { out } = await run("check", saveElection("idle", "voter"));
+    expect(out).toContain("With up to 3 requests, your code only compares");
+    expect(out).not.toMatch(/without requests|size of a term/i);
+  });
+});
+
+test("a page says that it has left out the requests of a model", { tags: "long" }, async () => {
+  const pages = join(directory, "unasked");
+  const toy = save("unasked", { ...following, model: 'requests: () => ["go"]' });
+  await run("docs", ...toy, "--crisis", "calm", "--crisis", "partition", "--requests", "0", "--out", pages);
+  const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+  expect(page).toContain("What holds here was checked without *requests* from clients or operators.");
+  expect(page).toContain("| Checked for all terms in 1 scenario, without requests. |");
+  expect(page).toContain("The check marks are for runs without requests.");
+});
+
 describe("a declaration of epochs", { tags: "long" }, () => {
   const shift = "(value, shift) => ({ ...value, term: shift(value.term) })";
   const model = `epochs: { state: ${shift}, message: ${shift}, durable: ${shift}, saturation: 2 }`;

@@ -1,13 +1,14 @@
 // @module-tag long
-/** Under a named crisis, `check` gives a built-in algorithm at least the answers of its page. */
+/** Under a named crisis, `check` gives a built-in algorithm at least the answers of its page, and refutes none of them. */
 import { expect, test } from "vitest";
 import { plainName } from "../../output/text/words.ts";
 import { writeRecoveryOptions } from "../report/check-command.ts";
-import { cells, listWeakerAnswers, listWeakerRecoveries } from "./fixtures/pages.ts";
+import { cells, listFalsePasses, listWeakerAnswers, listWeakerRecoveries } from "./fixtures/pages.ts";
 import { interregnum } from "./fixtures/program.ts";
 
-/** In the last two, the planner alone gives less than the page. */
+/** In the first, only a request violates a claim. In the last two, the planner alone gives less than the page. */
 const sample = [
+  "viewstamped, amnesia",
   "bully, partition",
   "raft, missing link",
   "raft-production, fast clock",
@@ -26,6 +27,7 @@ for (const cell of cells) {
     const decision = JSON.parse(out);
     expect(decision.verdicts.length).toBeGreaterThanOrEqual(claims.length);
     expect(listWeakerAnswers(cell, decision)).toEqual([]);
+    expect(listFalsePasses(cell, decision)).toEqual([]);
   });
 
   test(`${cell.id}: recovery`, { tags: sampleOfRecovery.includes(cell.id) ? ["gate"] : [] }, async () => {

@@ -16,6 +16,7 @@ import {
   type Election,
   type Explained,
   type Explored,
+  type FaultAnswers,
   type Finding,
   type LinkTo,
   listResults,
@@ -49,8 +50,17 @@ export function summarizeCommonFaults(
   const rows = Object.keys(commonFaults).flatMap(
     (fault) => explored.find(({ name, isFault }) => isFault && name === fault) ?? [],
   );
+  const findAnswer = (row: Explored): FaultAnswers | undefined =>
+    election?.answers.find(({ fault }) => fault === row.name);
+  const listLacks = (row: Explored): readonly boolean[] =>
+    listGoodResults(listPromiseResults(promises, row, explored, linkTo), findAnswer(row)).map(
+      ({ lacksRequests }) => lacksRequests === true,
+    );
+  const lacks = rows.flatMap(listLacks);
+  // The introduction says it if it is true of all lines. Otherwise each line says it for itself.
+  const lacksAll = lacks.length > 0 && lacks.every(Boolean);
   const items = rows.flatMap((row) => {
-    const answer = election?.answers.find(({ fault }) => fault === row.name);
+    const answer = findAnswer(row);
     const results = listPromiseResults(promises, row, explored, linkTo).filter(
       // The sentence on the leaders has said this already.
       ({ finding, isPromised }) => !answer || finding.claim !== mutualExclusion || (isPromised && !holds(finding)),
@@ -60,6 +70,7 @@ export function summarizeCommonFaults(
       ...describeHolding(results),
       ...describeExceptions(results),
       ...(answer === undefined ? [] : [describeRecovery(answer.recovery, row, election!)]),
+      ...(lacksAll ? [] : describeRequestsOfLine(listLacks(row))),
     ];
     return sentences.length === 0 ? [] : [labelRow(row), ...sentences].join(" ");
   });
@@ -69,9 +80,36 @@ export function summarizeCommonFaults(
   const list = writeList(items);
   const introduction = [
     `The model checker found this for a new cluster of ${cluster}. More or longer faults can do more harm.`,
+    ...(lacksAll ? [describeMissingRequests(subject)] : []),
     ...explainTerms(list, subject),
   ];
   return [introduction.join(" "), list];
+}
+
+/** The results of a line on which a reader may rely. A violation is real with any further requests. */
+function listGoodResults(
+  results: readonly PromiseResult[],
+  answers: FaultAnswers | undefined,
+): readonly (Finding | Answer)[] {
+  const findings = results.filter(({ finding, isPromised }) => isPromised && holds(finding)).map((one) => one.finding);
+  const both = answers === undefined ? [] : [answers.leaders, answers.recovery];
+  return [...findings, ...both.filter(({ word }) => ["one", "fenced", "recovers"].includes(word))];
+}
+
+/** Markdown: that the lines are about runs without requests, and whether other scenarios have some. */
+function describeMissingRequests({ explored, glossary }: Subject): string {
+  const requests = glossary === undefined ? "*requests*" : `[requests](${glossary}#request)`;
+  const sentence = `What holds here was checked without ${requests} from clients or operators.`;
+  const others = explored.filter(({ scenario }) => scenario.requests > 0);
+  if (others.length === 0) return sentence;
+  const place = others.some(({ isFault }) => isFault) ? "results" : "further-scenarios";
+  return `${sentence} [Other scenarios](#${place}) have some.`;
+}
+
+/** @param lacks - for each good result of a line, whether it lacks requests */
+function describeRequestsOfLine(lacks: readonly boolean[]): readonly string[] {
+  if (!lacks.includes(true)) return [];
+  return [`${lacks.every(Boolean) ? "This" : "Some of this"} was checked only without requests.`];
 }
 
 /** Markdown: a sentence for each technical term in these lines that a new reader may not know. */
@@ -148,7 +186,9 @@ function describeExceptions(results: readonly PromiseResult[]): readonly string[
       !isPromised && finding.verdict !== "violated" && finding.verdict !== "not tested",
   };
   return Object.entries(groups).flatMap(([label, isMember]) => {
-    const links = results.filter(isMember).map(({ link }) => link);
+    const links = results
+      .filter(isMember)
+      .map(({ link, finding }) => (finding.needsRequest === true ? `${link} (with a request)` : link));
     return links.length === 0 ? [] : `${label} ${listed(links)}.`;
   });
 }

@@ -11,8 +11,10 @@ import { summarizeCommonFaults } from "./common-faults.ts";
 import { capitalize, escapeText, writeTable } from "./markdown.ts";
 import { listLuckyFaults, ruleOut, summarizePremises } from "./premises.ts";
 import {
+  type Answer,
   type Election,
   type Explained,
+  type Finding,
   isPromise,
   type LinkTo,
   listResults,
@@ -90,11 +92,43 @@ function summarizeEvidence({ claim, proof }: Explained, { explored, election }: 
   const isPartlyProved = proof !== undefined && unproved.length < cells.length;
   const sentences = [
     ...(isPartlyProved ? [`[Proved](#proof), except ${locate(unproved.map((one) => one.explored.name))}.`] : []),
-    ...(checks.length === 0 ? [] : [`Checked ${checks.join(", ")}.`]),
+    ...(checks.length === 0
+      ? []
+      : describeChecks(
+          checks.join(", "),
+          holding.map(({ finding }) => finding),
+        )),
+    ...describeRequestsElsewhere(holding, promised),
     ...(undecided.length === 0 ? [] : [`Undecided ${locate(undecided)}.`]),
     ...(looping.length === 0 ? [] : [`${recoveryFailures["may loop"]} ${locate(looping)}.`]),
   ];
   return sentences.length === 0 ? "Not tested within its assumptions." : sentences.join(" ");
+}
+
+/** Sentences on where something was checked, and how many of these results are for runs without requests. */
+function describeChecks(where: string, results: readonly (Finding | Answer)[]): readonly string[] {
+  const lacking = results.filter(({ lacksRequests }) => lacksRequests).length;
+  if (lacking === results.length) return [`Checked ${where}, ${lacking === 1 ? "" : "each "}without requests.`];
+  return [`Checked ${where}.`, ...(lacking === 0 ? [] : [`Requests are left out in ${lacking} of them.`])];
+}
+
+/**
+ * Sentences on what else is known about requests.
+ *
+ * @param checked - the results that the evidence has counted
+ */
+function describeRequestsElsewhere(checked: readonly Result[], promised: readonly Result[]): readonly string[] {
+  const further = promised.filter(
+    (one) => !checked.includes(one) && !one.explored.isFault && one.explored.scenario.requests > 0,
+  );
+  const held = further.filter(({ finding }) => finding.verdict.startsWith("holds")).length;
+  const isLacking = checked.some(({ finding }) => finding.lacksRequests);
+  const whole = checked.filter(({ finding }) => finding.isWholeWithoutRequests).length;
+  const where = whole === checked.length ? "" : ` in ${whole} of them`;
+  return [
+    ...(isLacking && held > 0 ? [`With requests in ${counted(held, "further scenario")}.`] : []),
+    ...(whole === 0 ? [] : [`Without requests, it holds for all terms${where}.`]),
+  ];
 }
 
 /** Markdown: where something was found, such as “under disk loss”. Of many faults, it names only the first two. */
@@ -124,10 +158,11 @@ function writeRecoveryRow(
   const recovered = listFaults((word) => word === "recovers");
   const others = listFaults((word) => word !== "recovers");
   const open = listFaults((word) => word !== "recovers" && !(word in recoveryFailures));
-  const bounded = answers.filter(({ recovery }) => recovery.word === "recovers" && recovery.isWithinBounds).length;
-  const checked = `Checked in ${counted(recovered.length, "scenario")}${bounded === 0 ? "" : `, ${bounded} of them within bounds`}.`;
+  const good = answers.map(({ recovery }) => recovery).filter(({ word }) => word === "recovers");
+  const bounded = good.filter(({ isWithinBounds }) => isWithinBounds).length;
+  const where = `in ${counted(recovered.length, "scenario")}${bounded === 0 ? "" : `, ${bounded} of them within bounds`}`;
   const evidence = [
-    ...(recovered.length === 0 ? [] : [checked]),
+    ...(recovered.length === 0 ? [] : describeChecks(where, good)),
     ...Object.entries(recoveryFailures).flatMap(([failure, text]) => {
       const faults = listFaults((word) => word === failure);
       return faults.length === 0 ? [] : `${text} ${locate(faults)}.`;

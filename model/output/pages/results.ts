@@ -1,5 +1,6 @@
 /** The parts of a page about all claims together: their results, their witnesses, and what was explored. */
 
+import type { Claim } from "../../../spec/claim.ts";
 import { identifyClaim } from "../../../spec/titles.ts";
 import { nameClaim } from "../text/claims.ts";
 import { reasonInWords } from "../text/not-tested.ts";
@@ -18,6 +19,26 @@ export function describeResults({ claims, explored }: Results): string {
   const processes = counted(explored[0]!.scenario.nodes, "process", "processes");
   const reach = claims.some(({ proof }) => proof !== undefined) ? "Unless it is proved, a" : "Nothing is proved, so a";
   return `The checker tries every order of events of ${processes}, under one fault at a time. ${reach} result covers only [what was explored](#what-was-explored).${describeTicks(explored)}`;
+}
+
+/** Markdown: sentences on which marks of the table are for runs without requests, and which need one. */
+function describeRequests(faults: readonly Explored[], claims: readonly Claim[], linkTo: LinkTo): readonly string[] {
+  const results = claims.flatMap(({ name }) => listResults(faults, name));
+  const ticks = results.filter(({ finding }) => finding.verdict.startsWith("holds") && finding.isProved !== true);
+  const lacking = ticks.filter(({ finding }) => finding.lacksRequests);
+  const rows = faults.filter((fault) => lacking.some(({ explored }) => explored === fault));
+  const which =
+    lacking.length === ticks.length
+      ? "The check marks"
+      : `Under ${listed(rows.map(({ name }) => `*${name}*`))}, check marks`;
+  const needing = results
+    .filter(({ finding }) => finding.needsRequest)
+    .map(({ explored, finding }) => `${linkTo(finding.claim)} under *${explored.name}*`);
+  const sentences = [
+    ...(lacking.length === 0 ? [] : [`${which} are for runs without requests.`]),
+    ...(needing.length === 0 ? [] : [`The counterexample has a request for ${listed(needing)}.`]),
+  ];
+  return sentences.length === 0 ? [] : [sentences.join(" ")];
 }
 
 /** Sentences on how long the faults last that are measured in ticks, after a space; empty if there are none. */
@@ -69,7 +90,12 @@ export function writeResults({ claims, explored }: Results, linkTo: LinkTo): rea
       : `${note} It is tested and holds in [${counted(held, "further scenario")}](#further-scenarios).`;
   });
   const findings = decided.flatMap(({ name }) => listResults(faults, name)).map(({ finding }) => finding);
-  return [...tables, ...(findings.length === 0 ? [] : [explainMarks(findings)]), ...notes];
+  return [
+    ...tables,
+    ...(findings.length === 0 ? [] : [explainMarks(findings)]),
+    ...describeRequests(faults, decided, linkTo),
+    ...notes,
+  ];
 }
 
 /** The claims that the table of results may show. */
@@ -140,7 +166,7 @@ export function scenarioWords(explored: readonly Explored[]): string {
     explored.some(({ relativeEpochs }) => relativeEpochs) &&
       "With *relative epochs* only the differences between epochs count, which covers any number of elections.",
     explored.some(({ hasAllTerms }) => hasAllTerms) &&
-      "*All terms* means any number of elections: the checker has seen that the code only compares, copies and raises its terms.",
+      "*All terms* means any number of elections: the checker has seen that in these runs the code only compares, copies and raises its terms.",
   ]
     .filter(Boolean)
     .join(" ");

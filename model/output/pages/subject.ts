@@ -20,6 +20,12 @@ export interface Finding {
   readonly steps: number | null;
   /** Present if it is not violated, and a proof covers the claim under the faults of the scenario. */
   readonly isProved?: true;
+  /** Whether the protocol has requests, and no run behind this result has one. */
+  readonly lacksRequests?: boolean;
+  /** Whether it holds for all terms without requests, and with them only within bounds. */
+  readonly isWholeWithoutRequests?: boolean;
+  /** Whether its counterexample has a request, although the scenario has none. */
+  readonly needsRequest?: boolean;
 }
 
 /** One exploration. */
@@ -137,6 +143,8 @@ export interface Answer {
   readonly word: string;
   readonly isPromised: boolean;
   readonly isWithinBounds: boolean;
+  /** Whether the protocol has requests, and no run behind this answer has one. */
+  readonly lacksRequests?: boolean;
 }
 
 /** How many can lead under a fault, and whether one leads again. */

@@ -30,6 +30,7 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
       return names.length === 0 ? [] : [advise(quoteAll(names), names.length === 1)];
     }),
     ...describeObstacles(verdicts, all.length > 1),
+    ...describeObstaclesOfRequests(verdicts),
     ...new Set(all.flatMap(({ contradiction }) => (contradiction ? describeContradiction(contradiction) : []))),
     ...new Set(all.flatMap(({ unfollowed }) => (unfollowed ? describeUnfollowed(unfollowed) : []))),
     ...(all.some(({ foreign }) => foreign)
@@ -59,6 +60,16 @@ function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean): read
     const result = hasRows ? "some rows are not decided for all terms" : ofOne;
     return `${printable(obstacle.replace(/^[a-z]/, (letter) => letter.toUpperCase()))}, so ${result}.`;
   });
+}
+
+/** Why claims that hold for all terms were not decided for them with further requests. */
+function describeObstaclesOfRequests(verdicts: readonly Verdict[]): readonly string[] {
+  const sentences = verdicts.flatMap(({ withRequests }) => {
+    if (withRequests?.obstacle === undefined) return [];
+    const requests = withRequests.same === 0 ? "requests" : "more requests";
+    return `With ${requests}, ${printable(withRequests.obstacle)}, so not all terms were checked.`;
+  });
+  return [...new Set(sentences)];
 }
 
 /** The bound on the field that grows, if only one does. */

@@ -82,6 +82,11 @@ export const viewstamped: Lessons = {
       story:
         "Process 1 commits its first operation with process 3, before process 2 has received it. Process 3 has asked for view 1, so process 1 sends its log to process 2, the next primary. Process 2 ignores that log, and leads without the committed operation.",
     },
+    fault: {
+      entry: "viewstamped, amnesia, with a request",
+      story:
+        "Process 1, the primary of view 0, commits a client's operation with process 2. It crashes and restarts with an empty disk, so it believes that the cluster is new. It leads view 0 again, without the committed operation.",
+    },
   },
   "views begin with a majority": {
     lines: {

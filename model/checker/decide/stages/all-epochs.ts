@@ -159,6 +159,24 @@ export function* askWithRequests(
   return graphs!.read(question, inquiry.decision!.verdicts)?.search ?? null;
 }
 
+/** The decision with the places at which the tracker has given up only in runs with further requests. */
+export function addObstaclesOfRequests({ model, asked, decision }: Inquiry): Decision {
+  const { scenario, requests } = decision!;
+  const refusals = isTracked(model) ? asked.graphs?.listRefusals({ ...scenario, requests: requests!.tried }) : [];
+  const inCode = (refusals ?? []).filter(({ error: { code } }) => obstacles.includes(code) && code !== "tracker-size");
+  const verdicts = decision!.verdicts.map((verdict): Verdict => {
+    const { claim, withRequests, trackedFields } = verdict;
+    if (withRequests === undefined || trackedFields === undefined) return verdict;
+    const found = inCode
+      .filter((one) => one.scenario.requests > withRequests.same)
+      .find(({ refused }) => refused.length === 0 || refused.some(({ name }) => name === claim));
+    return found === undefined
+      ? verdict
+      : { ...verdict, withRequests: { ...withRequests, obstacle: found.error.message } };
+  });
+  return { ...decision!, verdicts };
+}
+
 /** The claims that have no final verdict. */
 function listWanted(inquiry: Inquiry): readonly Claim[] {
   const { decision, claims } = inquiry;

@@ -53,7 +53,7 @@ import {
   type Tried,
 } from "../requests.ts";
 import { share } from "../test-bounds.ts";
-import { askWithRequests } from "./all-epochs.ts";
+import { addObstaclesOfRequests, askWithRequests } from "./all-epochs.ts";
 import { mayGoOn, mayTimeOut } from "./guards.ts";
 
 /** A pursuit may have this many times the states of a cell. */
@@ -82,8 +82,10 @@ export const harderScenarios: Stage = {
       for (const found of searches) inquiry.decision = addFindings(inquiry.decision!, found, harder);
       tried.push({ ...harder, searches });
     }
-    if (lacksRequests && (scenario.requests === 0 || addsRequests))
+    if (lacksRequests && (scenario.requests === 0 || addsRequests)) {
       inquiry.decision = noteRequests(inquiry.decision!, tried);
+      inquiry.decision = addObstaclesOfRequests(inquiry);
+    }
     yield* noteLongerFaults(inquiry, tried);
     if (inquiry.isInterrupted && all.length > 0) inquiry.decision = { ...inquiry.decision!, stopped: "interrupted" };
   },

@@ -63,6 +63,12 @@ test("narrower or further bounds decide less, and another amount of the fault is
   expect(after({ faults: { missedTicks: 9 } })).toBe("changed");
 });
 
+test("a bound that cuts off only runs with more requests than the table has is only mentioned", () => {
+  const now = cell("claim", "holds ≤", { bounds: {} });
+  expect(rate([cell("claim", "holds")], [now])).toBe("changed");
+  expect(rate([cell("claim", "holds", { faults: { requests: 1 } })], [now])).toBe("undecided");
+});
+
 test("a claim must not go, and a new one must keep its promise", () => {
   expect(rate([cell("claim", "violated")], [])).toBe("worse");
   expect(rate([cell("claim", "violated")], [], ["safe"])).toBe("better");

@@ -71,11 +71,22 @@ function compareCells(before: ExpectedCell, now: PlainCell, isEarlier: boolean):
   if (worst < worstBefore) return isFaultSmaller(before, now) ? "changed" : "better";
   if (worst > worstBefore || (bestBefore === worstBefore && best < worst)) return "undecided";
   if (!now.isWithinBounds && before.isWithinBounds) return "better";
+  if (isCutOnlyBeyond(before, now)) return "changed";
   const isNarrower = Object.entries(now.bounds).some(([name, most]) => !(most >= before.bounds[name]!));
   if (now.isWithinBounds && now.word === before.word && (!before.isWithinBounds || isNarrower)) return "undecided";
   const describe = ({ word, isPromised, isWithinBounds, faults, bounds }: PlainCell): string =>
     canonical([word, isPromised, isWithinBounds, faults, bounds]);
   return describe(before) === describe(now) ? null : "changed";
+}
+
+/**
+ * Whether a cell has got its ≤ only for runs with more requests than the table covers. Such a cell names no bound, since
+ * none cuts off a run with its `faults`.
+ */
+function isCutOnlyBeyond(before: PlainCell, now: PlainCell): boolean {
+  const isNewlyCut = now.column !== "recovery" && now.isWithinBounds && !before.isWithinBounds;
+  const keepsRequests = (now.faults["requests"] ?? 0) >= (before.faults["requests"] ?? 0);
+  return isNewlyCut && keepsRequests && Object.keys(now.bounds).length === 0;
 }
 
 /** Whether the answer now stands for less of some fault. */
