@@ -96,23 +96,32 @@ const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, 
   };
 });
 
-/** The cells that are also explored with a request, and why. What a request violates there counts for the cell. */
-const requestedCells: Readonly<Record<string, string>> = {
-  "viewstamped, crash and return": "a client's operation survives a crash",
-  "viewstamped, amnesia": "a primary that has lost its disk leads again without a client's operation",
+/** The cells that are also explored with a request. What a request violates there counts for the cell's claims. */
+const requestedCells: Readonly<Record<string, { readonly bounds: Scenario["bounds"]; readonly why: string }>> = {
+  "raft-production, lost message": {
+    bounds: { term: 2, inflight: 3 },
+    why: "after a request, two processes can lead at once, in different terms",
+  },
+  "viewstamped, crash and return": { bounds: {}, why: "a client's operation survives a crash" },
+  "viewstamped, amnesia": {
+    bounds: {},
+    why: "a primary that has lost its disk leads again without a client's operation",
+  },
 };
 
-const cellsWithRequest: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, promise: _promise, ...cell }) => {
-  const why = requestedCells[cell.id];
-  if (why === undefined) return [];
+const cellsWithRequest: readonly Entry[] = matrix.flatMap(({ id, algorithm, crisis, scenario, model, parameters }) => {
+  const requested = requestedCells[id];
+  if (requested === undefined) return [];
   return {
-    ...cell,
-    id: nameWithRequest(cell.id),
-    title: `${cell.crisis}, with a request`,
+    id: nameWithRequest(id),
+    algorithm,
+    title: `${crisis}, with a request`,
     row: null,
     crisis: null,
-    scenario: { ...cell.scenario, requests: 1, bounds: {} },
-    why,
+    scenario: { ...scenario, requests: 1, bounds: requested.bounds },
+    ...(parameters === undefined ? {} : { parameters }),
+    model,
+    why: requested.why,
   };
 });
 

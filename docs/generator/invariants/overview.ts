@@ -88,7 +88,7 @@ Each algorithm has a second page, *Details*. It has the variants with other para
 
 Some check marks have no ≤ although their scenario has a bound. There, a second search has confirmed the claim without that bound, usually in [the graph for all terms](../reference/checker/all-terms.md).
 
-Some algorithms take [requests](../concepts/glossary.md#request), such as a command for a log or a call to resign. The scenarios of their tables have none, unless the page says so. \`interregnum check\` also tries requests. If it finds a violation with one, the table shows that violation.
+Some algorithms take [requests](../concepts/glossary.md#request), such as a command for a log or a call to resign. The scenarios of their tables have none, unless the page says so. \`interregnum check\` also tries requests. If it finds a violation of a claim with one, the table shows that violation.
 
 A check mark still does not show that every bug would be caught in that scenario. If a claim holds only within bounds and outside its premises, and a further scenario refutes it with the same fault, the result is *undecided*.
 

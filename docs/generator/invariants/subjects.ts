@@ -1,5 +1,6 @@
 /** Gathers what the page of an algorithm says: claims and reasons, pinned results, proofs and known bugs. */
 import { readdirSync, readFileSync } from "node:fs";
+import { nameWithRequest } from "../../../model/catalogue/entry.ts";
 import { type Row, rows } from "../../../model/catalogue/index.ts";
 import { addReason, findReasons } from "../../../model/catalogue/reasons.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
@@ -129,7 +130,11 @@ async function gatherRow(
 ): Promise<Pick<Subject, "claims" | "examples" | "explored">> {
   const explored = listScenarios(row);
   // Some claims are about options, and only the scenarios with these options have them.
-  const further = explored.filter(({ isFault }) => !isFault).flatMap(({ entry }) => entry.model.claims);
+  // A cell with a request has only the claims of that cell.
+  const repeated = explored.map(({ entry }) => nameWithRequest(entry.id));
+  const further = explored
+    .filter(({ isFault, entry }) => !isFault && !repeated.includes(entry.id))
+    .flatMap(({ entry }) => entry.model.claims);
   const all = [...row.model.claims, ...further.filter(({ name }) => name !== epochsTellLeadersApart().name)]
     .flatMap((claim) => withWitnesses([claim]))
     .filter((claim, i, claims) => claims.findIndex(({ name }) => name === claim.name) === i)
