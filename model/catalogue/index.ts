@@ -16,7 +16,7 @@ import { raftLogEntries } from "./algorithms/raft-log.ts";
 import { raftProductionEntries } from "./algorithms/raft-production.ts";
 import { ringEntries } from "./algorithms/rings.ts";
 import { listCrises, scenarioOf } from "./crises.ts";
-import type { Entry, Row } from "./entry.ts";
+import { type Entry, nameWithRequest, type Row } from "./entry.ts";
 import { fencingEntries } from "./fencing/entries.ts";
 import raftElection from "./known/raft-election.ts";
 import twoPhaseCommit from "./known/two-phase-commit.ts";
@@ -93,6 +93,35 @@ const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, 
     scenario: { ...cell.scenario, missedTicks, bounds: {} },
     relativeEpochs,
     why: "a short pause needs no bounds",
+  };
+});
+
+/** The cells that are also explored with a request. What a request violates there counts for the cell's claims. */
+const requestedCells: Readonly<Record<string, { readonly bounds: Scenario["bounds"]; readonly why: string }>> = {
+  "raft-production, lost message": {
+    bounds: { term: 2, inflight: 3 },
+    why: "after a request, two processes can lead at once, in different terms",
+  },
+  "viewstamped, crash and return": { bounds: {}, why: "a client's operation survives a crash" },
+  "viewstamped, amnesia": {
+    bounds: {},
+    why: "a primary that has lost its disk leads again without a client's operation",
+  },
+};
+
+const cellsWithRequest: readonly Entry[] = matrix.flatMap(({ id, algorithm, crisis, scenario, model, parameters }) => {
+  const requested = requestedCells[id];
+  if (requested === undefined) return [];
+  return {
+    id: nameWithRequest(id),
+    algorithm,
+    title: `${crisis}, with a request`,
+    row: null,
+    crisis: null,
+    scenario: { ...scenario, requests: 1, bounds: requested.bounds },
+    ...(parameters === undefined ? {} : { parameters }),
+    model,
+    why: requested.why,
   };
 });
 
@@ -212,6 +241,7 @@ export const catalogue: readonly Entry[] = [
   ...leases,
   ...raftAsynchronous,
   ...shortPauses,
+  ...cellsWithRequest,
   ...fencingEntries,
   ...votersEntries,
 ];

@@ -30,6 +30,7 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
       return names.length === 0 ? [] : [advise(quoteAll(names), names.length === 1)];
     }),
     ...describeObstacles(verdicts, all.length > 1),
+    ...describeObstaclesOfRequests(verdicts),
     ...new Set(all.flatMap(({ contradiction }) => (contradiction ? describeContradiction(contradiction) : []))),
     ...new Set(all.flatMap(({ unfollowed }) => (unfollowed ? describeUnfollowed(unfollowed) : []))),
     ...(all.some(({ foreign }) => foreign)
@@ -64,13 +65,23 @@ export function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean
 /** The pieces of the user's code that the reasons of the tracker name, each with its backticks. */
 export function listQuotedCode(all: readonly Decision[]): readonly string[] {
   const reasons = all.flatMap(({ verdicts, contradiction, unfollowed }) => [
-    ...verdicts.map(({ obstacle }) => obstacle),
+    ...verdicts.flatMap(({ obstacle, withRequests }) => [obstacle, withRequests?.obstacle]),
     contradiction,
     unfollowed,
   ]);
   // An expression comes before its file and line, and can have backticks of its own.
   const code = /`.+?`(?= in .+?:\d+ )|(?<=^the variable )`.+?`/;
   return [...new Set(reasons.flatMap((reason = "") => code.exec(printable(reason)) ?? []))];
+}
+
+/** Why claims that hold for all terms were not decided for them with further requests. */
+function describeObstaclesOfRequests(verdicts: readonly Verdict[]): readonly string[] {
+  const sentences = verdicts.flatMap(({ withRequests }) => {
+    if (withRequests?.obstacle === undefined) return [];
+    const requests = withRequests.same === 0 ? "requests" : "more requests";
+    return `With ${requests}, ${printable(withRequests.obstacle)}, so not all terms were checked.`;
+  });
+  return [...new Set(sentences)];
 }
 
 /** The bound on the field that grows, if only one does. */
