@@ -298,8 +298,8 @@ function aboutRuns<V extends Vocabulary, H>(
  * more can go wrong. So it is made if the circumstances include one of its crises. The exception is
  * a missing link: it makes states unreachable.
  *
- * If the model has a store, a leader crash and a crash of the store are different premises. Nothing is
- * elected without the store, so a claim about infinite runs needs a premise that lets it stop for good.
+ * If the model has a store, a safety claim under a leader crash is also made for a crash of the store. But
+ * nothing is elected without the store, so a claim about infinite runs needs a premise that lets it stop for good.
  */
 export function isClaimed<V extends Vocabulary>(claim: Claim<V>, circumstances: Circumstances): boolean {
   const { kind, under } = claim;

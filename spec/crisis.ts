@@ -38,7 +38,12 @@ export interface Circumstances {
 /** Nothing goes wrong. */
 export const calm: Crisis = { name: "calm", words: "nothing goes wrong", hazards: [], times: "once" };
 
-/** The leader, or any other process except a store, stops forever. */
+/**
+ * The leader, or any other process, stops forever.
+ *
+ * @remarks
+ * The scenario of this crisis spares a store. As the premise of a safety claim, it also covers a crash of the store.
+ */
 export const leaderCrash: Crisis = {
   name: "leader crash",
   words: "a process stops forever",
@@ -215,10 +220,13 @@ export function hasHazard(hazards: readonly Hazard[], hazard: Hazard): boolean {
 /**
  * Whether a crisis is at least as bad as the circumstances: everything that can go wrong in them
  * can go wrong in it.
+ *
+ * @remarks
+ * A leader crash covers the crash of any process, even of a store. A crash of the store covers only that.
  */
 export function covers(crisis: Crisis, circumstances: Circumstances): boolean {
   const { hazards, times } = circumstances;
-  if (hazards.includes("crash") && isOtherCrash(crisis, circumstances)) return false;
+  if (crisis.name === storeCrash.name && hazards.includes("crash") && isOtherCrash(crisis, circumstances)) return false;
   return hazards.every((hazard) => hasHazard(crisis.hazards, hazard)) && (crisis.times !== "once" || times <= 1);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Claim, isClaimed, sometimes } from "../../spec/claim.ts";
+import { type Claim, everyStep, isClaimed, sometimes } from "../../spec/claim.ts";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { crashAndReturn, everythingBut, leaderCrash, storeCrash } from "../../spec/crisis.ts";
@@ -20,7 +20,12 @@ test.each([
   ["liveness under crash and return", oneLeadsForGood([crashAndReturn]), "client"],
   ["liveness under both crashes", oneLeadsForGood([leaderCrash, storeCrash]), "store, client, any"],
   ["liveness under everything", oneLeadsForGood(everythingBut("partition")), "store, client, any"],
-  ["safety under a leader crash", atMostOneLeads([leaderCrash]), "client, any"],
+  ["safety under a leader crash", atMostOneLeads([leaderCrash]), "store, client, any"],
+  [
+    "a claim about steps under a leader crash",
+    everyStep("any", () => true, { under: [leaderCrash] }),
+    "store, client, any",
+  ],
   ["safety under a crash of the store", atMostOneLeads([storeCrash]), "store, any"],
   ["safety under crash and return", atMostOneLeads([crashAndReturn]), "store, client, any"],
   ["an example under a leader crash", sometimes("seen", () => true, { under: [leaderCrash] }), "client, any"],

@@ -198,7 +198,49 @@ describe("If the options contradict the scenario of a row", () => {
 });
 
 describe("With a store", () => {
-  test("a promise counts for its crash only if the claim names that, in every command", async () => {
+  describe("a safety promise under a leader crash counts for a crash of the store", () => {
+    // The store admits one client. A client that hears nothing from the store leads anyway.
+    const file = save(`import { atMostOneLeads, calm, leaderCrash, send, setTimer } from "interregnum";
+function serve(state, { type, from }) {
+  return type === "receive" ? [{ isTaken: true }, send(from, { isGranted: !state.isTaken })] : [state];
+}
+function apply(state, { type, message }) {
+  if (type === "start") return [state, send(1, {}), setTimer("wait")];
+  return type === "receive" ? [{ leads: message.isGranted }] : [{ leads: state.leads ?? true }];
+}
+export default {
+  store: 1,
+  claims: [atMostOneLeads([calm, leaderCrash])],
+  protocol: {
+    name: "impatient",
+    init: () => ({}),
+    durable: () => null,
+    leadership: ({ self }, { leads }) => ({ leader: leads ? self : null }),
+    timers: () => ({ wait: 2 }),
+    step: ({ self }, state, event) => (self === 1 ? serve : apply)(state, event),
+  },
+};`);
+    const asked = `${file} --crisis store-crash`;
+
+    test("in check and matrix, with their JSON and JUnit", { tags: "gate" }, async () => {
+      expect((await run(`check ${file} --crisis leader-crash --claimed`)).status).toBe(0);
+      const { status, out } = await run(`check ${asked} --claimed --json --junit safety.xml`);
+      expect([status, JSON.parse(out).verdicts[0]]).toMatchObject([1, { verdict: "violated", claimed: true }]);
+      expect(read("safety.xml")).toContain("<failure");
+      expect(await tabulate(`${asked} --safe --junit safety-rows.xml`)).toEqual([1, "two, violated"]);
+      expect(read("safety-rows.xml")).toContain("<failure");
+    });
+
+    test("on the page and in an expected table", async () => {
+      expect((await run(`docs ${asked} --out safety`)).out).toContain("Violated within");
+      await run(`matrix ${asked} --safe --expect safety.json --update`);
+      expect(JSON.parse(read("safety.json")).cells).toContainEqual(
+        expect.objectContaining({ claim: "at most one leads", answer: "violated" }),
+      );
+    });
+  });
+
+  test("a liveness promise counts for its crash only if the claim names that, in every command", async () => {
     for (const [premise, status, answer] of [
       ["leaderCrash", 0, "(violated)"],
       ["storeCrash", 1, "violated"],
