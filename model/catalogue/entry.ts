@@ -58,6 +58,8 @@ export interface MissingFault {
   readonly fault: string;
   /** The option that removes it, such as `--crashing`. */
   readonly option: string;
+  /** Set if some other fault of the crisis can still happen. */
+  readonly isPartOfCrisis?: true;
   /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
   readonly isImpossible?: true;
 }

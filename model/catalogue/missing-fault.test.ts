@@ -55,6 +55,28 @@ test.each<[string, Partial<Scenario>]>([
   expect(findOption(name, changes)).toBeUndefined();
 });
 
+test.each<[string, Partial<Scenario>, boolean]>([
+  ["crash and return", { restarts: 0 }, true],
+  ["crash and return", { crashes: 0, restarts: 0 }, false],
+  ["crash and partition", { partitions: 0 }, true],
+  ["crash and partition", { crashes: 0, restarts: 0 }, true],
+  ["amnesia", { amnesia: 0 }, true],
+  ["torn step", { tornSteps: 0 }, true],
+  ["lost write", { lostWrites: 0 }, true],
+  ["slow network", { timing: "timely", network: "unordered" }, true],
+  ["slow network", { timing: "timely", network: "fifo" }, false],
+  ["missing link", { links: linksOf("12 23 31") }, true],
+  ["missing link", { nodes: 2 }, false],
+  ["failing link", { partitions: 0 }, false],
+  ["lost message", { losses: 0, crashes: 1 }, false],
+  ["store crash", { crashing: [2, 3] }, false],
+  ["leader crash", { crashing: [1] }, false],
+])("%s with %j keeps a part of its faults: %s", (name, changes, keepsPart) => {
+  const crisis = findCrisis(name);
+  const scenario = scenarioOf(crisis, { model, nodes: changes.nodes, changes });
+  expect(findMissingFault(crisis, scenario, model)!.isPartOfCrisis === true).toBe(keepsPart);
+});
+
 test("A store does not stop for good if every crash is assumed to end with a restart", () => {
   expect(findOption("store crash", { restarts: 1 }, 1)).toBe("--restarts");
   expect(findOption("store crash", { restarts: 1, crashes: 2 }, 1)).toBeUndefined();

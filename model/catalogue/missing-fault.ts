@@ -4,6 +4,10 @@
  * @remarks
  * A user's options replace fields of the crisis, and so can remove its fault: `--crisis store-crash --crashing 2,3`
  * crashes a client. A good result would then be a false pass. Every command asks {@link findMissingFault}.
+ *
+ * Options can also remove only a part of the faults: `--crisis crash-and-return --restarts 0` still crashes a process.
+ * A row of a table stands for the whole crisis, so it has no answer then. But `check` answers for the scenario that the
+ * user has chosen, and says what is left out.
  */
 
 import { crashAndReturn, type Hazard, leaderCrash, missingLink, slowNetwork, storeCrash } from "../../spec/crisis.ts";
@@ -49,10 +53,12 @@ export function findMissingFault(
   assumedRestarts = 0,
   search: LeaderSearch = {},
 ): MissingFault | undefined {
+  const keepsSome = crisis.hazards.some((hazard) => canHappen(hazard, scenario));
+  const part = keepsSome && ({ isPartOfCrisis: true } as const);
   if (crisis === missingLink && !lacksLink(scenario))
-    return { ...byHazard["missing link"], ...(scenario.nodes < 3 && { option: "--nodes" }) };
+    return { ...byHazard["missing link"], ...(scenario.nodes < 3 && { option: "--nodes" }), ...part };
   const absent = listDefiningHazards(crisis).find((hazard) => !canHappen(hazard, scenario));
-  if (absent !== undefined) return byHazard[absent];
+  if (absent !== undefined) return { ...byHazard[absent], ...part };
   if (crisis !== leaderCrash && crisis !== storeCrash) return undefined;
 
   const { store } = model;
@@ -64,12 +70,18 @@ export function findMissingFault(
   const isTemporary = crashes <= assumedRestarts;
   if (isTemporary) return { fault: "a permanent crash", option: restarts > 0 ? "--restarts" : "--amnesia" };
   const hitsOnlyFollowers = crisis === leaderCrash && sparesEveryLeader(model, scenario, search);
-  return hitsOnlyFollowers ? { fault: "a crash of a leader", option } : undefined;
+  // The crash of a follower is also a fault of this crisis.
+  return hitsOnlyFollowers ? { fault: "a crash of a leader", option, ...part } : undefined;
 }
 
 /** Such as `--crashing rules out a crash of the store`. */
 export function describeMissingFault({ fault, option }: MissingFault): string {
   return `${option} rules out ${fault}`;
+}
+
+/** A sentence for a report on a scenario that has only a part of the faults of its crisis. */
+export function describePartOfCrisis(missing: MissingFault): string {
+  return `Only a part of the crisis was tried, since ${describeMissingFault(missing)}.`;
 }
 
 /** The hazards that make a crisis what it is. A slow network may keep its messages, and a torn step needs no restart. */

@@ -8,7 +8,7 @@ import { changed, type Entry, type MissingFault } from "../../catalogue/entry.ts
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
-import { findMissingFault } from "../../catalogue/missing-fault.ts";
+import { describePartOfCrisis, findMissingFault } from "../../catalogue/missing-fault.ts";
 import {
   addOutlook,
   createFacts,
@@ -239,7 +239,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
   const mostCallSeconds = given["max-call"] ?? 10;
-  const { missingFault, isAborted } = await findUntried(
+  const { missingFault, missingPart, isAborted } = await findUntried(
     { model, scenario: usual, parameters },
     given,
     terminal,
@@ -435,7 +435,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault!.budget) : undefined;
   const isUndemanded = given.recovers && mayIsolateAll(scenario, model.store) && result.verdicts.some(isRefutable);
   const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);
-  const warnings = describePartlyPromised(partly);
+  const warnings = [...(missingPart ? [missingPart] : []), ...describePartlyPromised(partly)];
   const advice: Told = {
     caveats: warnings,
     ...told(subject, seconds),
@@ -459,7 +459,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const restOfPage = isWholePage ? await describeRestOfPage(cell, result) : [];
   const report = (): void => {
     if (given.json) {
-      terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
+      terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, missingPart, seconds }, null, 2));
       return;
     }
     const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };
@@ -489,16 +489,27 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   return status;
 }
 
+/** What the options have removed from the named crisis. */
+interface Untried {
+  /** Set if the crisis has no fault of its own left. */
+  readonly missingFault?: MissingFault | undefined;
+  /** A sentence if it has some left. */
+  readonly missingPart?: string;
+  readonly isAborted: boolean;
+}
+
 /** Runs {@link findMissingFault}. With `--crashing` it may call a user's code, and so needs Ctrl-C and a time limit. */
 async function findUntried(
   { model, scenario, parameters }: Pick<Entry, "model" | "scenario" | "parameters">,
   given: Parameters<typeof changesFrom>[0] & { readonly crisis: string | undefined },
   terminal: Context["terminal"],
   mostCallSeconds: number,
-): Promise<{ readonly missingFault: MissingFault | undefined; readonly isAborted: boolean }> {
-  const find = async (signal: { readonly aborted: boolean }): ReturnType<typeof findUntried> => {
+): Promise<Untried> {
+  const find = async (signal: { readonly aborted: boolean }): Promise<Untried> => {
     const missingFault = findMissingFault(crisisOf(given.crisis ?? "calm"), scenario, model, 0, { parameters, signal });
-    return { missingFault, isAborted: signal.aborted };
+    const isAborted = signal.aborted;
+    if (missingFault?.isPartOfCrisis === true) return { missingPart: describePartOfCrisis(missingFault), isAborted };
+    return { missingFault, isAborted };
   };
   const mayCall = changesFrom(given).crashing !== undefined;
   return mayCall ? terminal.interruptible(find, mostCallSeconds) : find({ aborted: false });

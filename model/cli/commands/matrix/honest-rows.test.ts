@@ -136,6 +136,23 @@ describe("If the options remove the fault of a row", () => {
   });
 });
 
+describe("If the options remove only a part of the faults of a crisis", () => {
+  const file = save(write("atMostOneLeads(everythingBut())", "step: (_, state) => [state],"));
+
+  test.each([
+    ["--crisis crash-and-return --restarts 0", "--restarts rules out a restart"],
+    ["--crisis crash-and-partition --partitions 0", "--partitions rules out a partition"],
+  ])("check %s passes and says what is left out, but the row has no answer", async (options, reason) => {
+    const sentence = `Only a part of the crisis was tried, since ${reason}.`;
+    const { status, out } = await run(`check ${file} ${options} --junit part.xml`);
+    expect([status, out.replaceAll("\n", " ")]).toEqual([0, expect.stringContaining(sentence)]);
+    expect(read("part.xml")).toContain(sentence);
+    const { verdicts, missingPart } = JSON.parse((await run(`check ${file} ${options} --json`)).out);
+    expect([verdicts[0].verdict, verdicts[0].notTested, missingPart]).toEqual(["holds", undefined, sentence]);
+    expect(await tabulate(`${file} ${options}`)).toEqual([3]);
+  });
+});
+
 describe("If --crashing spares some processes under a leader crash", () => {
   // Process 1 always leads, and nobody takes over. In the second model, the terms of the others rise without end.
   const beat = `step: ({ self }, state) => (self === 1 ? [state, setTimer("beat")] : [state]),`;
@@ -144,14 +161,17 @@ describe("If --crashing spares some processes under a leader crash", () => {
   const endless = save(write("atMostOneLeads()", count, "epochs: { state: later, message: (message) => message },"));
   const reason = "--crashing rules out a crash of a leader";
 
-  test.each([finite, endless])("no command gives an answer if only followers can crash (%#)", async (file) => {
-    const asked = `${file} --crisis leader-crash --crashing 2,3`;
-    for (const command of ["matrix", "check"]) {
-      const { status, out } = await run(`${command} ${asked}`);
-      expect([status, out.replaceAll("\n", " ")]).toEqual([3, expect.stringContaining(reason)]);
-    }
-    expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
-  });
+  test.each([finite, endless])(
+    "every command says if only followers can crash, and no row has an answer (%#)",
+    async (file) => {
+      const asked = `${file} --crisis leader-crash --crashing 2,3`;
+      for (const [command, expected] of Object.entries({ matrix: 3, check: 0 })) {
+        const { status, out } = await run(`${command} ${asked}`);
+        expect([status, out.replaceAll("\n", " ")]).toEqual([expected, expect.stringContaining(reason)]);
+      }
+      expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
+    },
+  );
 
   test("the row has its answer if a leader can crash", async () => {
     expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([0, "one, stuck, holds"]);
