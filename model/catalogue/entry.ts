@@ -69,6 +69,11 @@ export function isVariant({ row, algorithm }: Entry): boolean {
   return row !== algorithm;
 }
 
+/** Whether the options have left an entry only some of its faults. It has no answer then, but can break a promise. */
+export function hasPartOfItsFault({ missingFault }: Entry): boolean {
+  return missingFault?.isPartOfCrisis === true && missingFault.isImpossible !== true;
+}
+
 /** Whether the options have left an entry its fault. */
 export function hasItsFault({ missingFault }: Entry): boolean {
   return missingFault === undefined;

@@ -97,7 +97,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
   );
   const thrown = refused.filter(({ entry }) => hasItsFault(entry));
   const unanswered = refused
-    .filter(({ entry }) => !hasItsFault(entry))
+    .filter(({ entry, column }) => !hasItsFault(entry) && column !== "claim")
     .map(({ reason, entry }): Finding => [reason!.words, entry]);
   const lines = [
     ...write(`${paint("red", "✗")} `, listBroken(all, refused), (text, rows) => `${text} ${rows}.`),

@@ -151,6 +151,31 @@ describe("If the options remove only a part of the faults of a crisis", () => {
     expect([verdicts[0].verdict, verdicts[0].notTested, missingPart]).toEqual(["holds", undefined, sentence]);
     expect(await tabulate(`${file} ${options}`)).toEqual([3]);
   });
+
+  const crashFree = `kit.always("no crash", ({ faults }) => faults.crashes === 0)`;
+  const partly = "--crisis crash-and-return --restarts 0 --safe";
+
+  test("a promise that the remaining faults break still fails the matrix", async () => {
+    const lock = saveLock({ claims: crashFree });
+    expect(await tabulate(`${lock} ${partly}`)).toEqual([1]);
+    expect(await tabulate(`${lock} ${partly} --crisis calm --junit broken.xml`)).toEqual([1, "one, holds"]);
+    expect(read("broken.xml")).toContain("<failure");
+    const { out } = await run(`matrix ${lock} ${partly}`);
+    const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
+    expect([command, (await run(command)).status]).toEqual([expect.stringMatching(/^check /), 1]);
+  });
+
+  test("it also fails an expected table, until the table accepts it", async () => {
+    const source = read(saveLock({ claims: crashFree }));
+    const compare = async (text: string, more = ""): Promise<number> => {
+      // A module is imported only once, so each version has its own file.
+      return (await run(`matrix ${save(text)} ${partly} --crisis calm --expect partly.json${more}`)).status;
+    };
+    expect(await compare(source.replace("crashes === 0", "crashes < 2"), " --update")).toBe(0);
+    expect(await compare(source)).toBe(1);
+    expect(await compare(source, " --update")).toBe(0);
+    expect(await compare(source)).toBe(0);
+  });
 });
 
 describe("If --crashing spares some processes under a leader crash", () => {

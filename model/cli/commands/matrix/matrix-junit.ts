@@ -75,8 +75,8 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
 
 type Result = Pick<Test, "failed" | "skipped">;
 
-function rateMissing({ entry, word, reason }: Cell): Result | undefined {
-  return hasItsFault(entry) ? undefined : { skipped: `${word}: ${reason!.words}` };
+function rateMissing({ entry, column, word, reason }: Cell): Result | undefined {
+  return hasItsFault(entry) || column === "claim" ? undefined : { skipped: `${word}: ${reason!.words}` };
 }
 
 function rate(cell: Cell, entries: readonly Entry[]): Result {

@@ -103,8 +103,8 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const some = promises === 1 ? `1 promise is broken ${locate(rows, table)}` : `${promises} promises are broken`;
   const broken = promises === 0 ? "no promise is broken" : some;
   if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
-  if (!entries.some(hasItsFault)) return ["Undecided", "the options remove the fault of every row."];
   if (status === 1) return ["Failed", `${broken}.`];
+  if (!entries.some(hasItsFault)) return ["Undecided", "the options remove the fault of every row."];
   if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
   const counting =
     found.length === 0

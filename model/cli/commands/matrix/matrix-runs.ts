@@ -5,12 +5,11 @@ import { calm, storeCrash } from "../../../../spec/crisis.ts";
 import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
-import { hasItsFault } from "../../../catalogue/entry.ts";
+import { hasItsFault, hasPartOfItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import { type Facts, isPartOf } from "../../../checker/decide/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
-import type { Answer } from "../../../matrix/answer.ts";
 import { compileFaster } from "../../process/memory.ts";
 import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";
@@ -19,7 +18,7 @@ import type { Terminal } from "../../process/terminal.ts";
 import { noteProgress } from "../../process/watchdog.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
 import type { PageQuestion } from "../docs-fault.ts";
-import type { BrokenPromise } from "./cells.ts";
+import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
 import type { EntrySource } from "./matrix-source.ts";
 import {
@@ -117,7 +116,7 @@ export async function gathered(
  *
  * @param report - prints the results, and returns the exit status
  */
-export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<Answer> {
+export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<RowAnswer> {
   const { entries = entriesOfTheMatrix } = job;
   const possible = entries.filter(({ missingFault }) => missingFault?.isImpossible !== true);
   const usual = possible.filter((entry) => !isFurther(entry));
@@ -146,8 +145,10 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
       report(
         found.map(([number, answer]) => {
           const entry = entries[number]!;
+          if (entry.missingFault === undefined) return { entry, answer };
           // A part of an earlier version has results even for a row that lacks its fault.
-          return { entry, answer: entry.missingFault === undefined ? answer : leaveUnanswered(entry.missingFault) };
+          const { own, broken = own === undefined ? [] : listBrokenPromises(entry, own) } = answer;
+          return { entry, answer: leaveUnanswered(entry.missingFault, hasPartOfItsFault(entry) ? broken : []) };
         }),
         seconds,
       ),

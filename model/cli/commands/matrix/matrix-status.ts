@@ -31,10 +31,10 @@ export function statusOfOne(
   entries: readonly Entry[],
   refused: readonly Cell[],
 ): ExitStatus {
-  if (!entries.some(hasItsFault)) return 3;
   const isRequired = (entry: Entry): boolean => findWeight(entry, entries) === "everything";
   const violated = [...all.filter(isViolated), ...refused.filter(isBrokenPromise)];
   if (violated.some(({ entry }) => findWeight(entry, entries) !== "nothing")) return 1;
+  if (!entries.some(hasItsFault)) return 3;
   if (refused.some(({ entry }) => isRequired(entry))) return 2;
   return statusOf(
     all.filter(({ entry }) => isRequired(entry)),

@@ -2,7 +2,7 @@
 
 import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
-import { changed, type Entry, type MissingFault } from "../../../catalogue/entry.ts";
+import { changed, type Entry, hasPartOfItsFault, type MissingFault } from "../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../catalogue/missing-fault.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
 import { createFacts, type Facts, usualStatesOfACell } from "../../../checker/decide/index.ts";
@@ -17,7 +17,7 @@ import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
 export interface RowAnswer extends PageAnswer {
   /** What the early search has reported, so that `merge` prints the same. */
   readonly early?: BrokenPromise;
-  /** Beside a refusal: the promises that are violated before the error. */
+  /** Beside a refusal: the promises that are violated before the error, or under the faults that are left. */
   readonly broken?: readonly BrokenPromise[];
 }
 
@@ -40,8 +40,8 @@ export type Message =
   | Answered;
 
 /** What a row says if it lacks its fault. */
-export function leaveUnanswered(missing: MissingFault): RowAnswer {
-  return { refusal: `${describeMissingFault(missing)}.` };
+export function leaveUnanswered(missing: MissingFault, broken: readonly BrokenPromise[]): RowAnswer {
+  return { refusal: `${describeMissingFault(missing)}.`, broken };
 }
 
 /** Answers the question for one entry. Yields progress. */
@@ -51,7 +51,12 @@ export function* answerQuestion(
   signal: NonNullable<Limits["signal"]>,
   onBroken: (broken: BrokenPromise) => void,
 ): Generator<Progress, Answered> {
-  if (entry.missingFault !== undefined) return { answer: leaveUnanswered(entry.missingFault) };
+  const limits = { signal, memory: memoryTaken };
+  const limitsOfOne = { ...limits, maxStates: question.mostStates ?? usualStatesOfACell };
+  if (entry.missingFault !== undefined) {
+    const found = hasPartOfItsFault(entry) ? yield* decideSingly(entry, limitsOfOne) : [];
+    return { answer: leaveUnanswered(entry.missingFault, found) };
+  }
   const decide = question.page === undefined ? decideEntry : decideForPage;
   const facts = createFacts(known);
   const recorded = question.recorded?.get(entry.crisis!);
@@ -60,16 +65,12 @@ export function* answerQuestion(
     broken = listBrokenPromises(entry, own);
     if (broken.length > 0) onBroken(broken[0]!);
   };
-  const limits = { signal, memory: memoryTaken };
   try {
     const answer = yield* decide({ ...entry, facts, onClaims, ...(recorded && { recorded }) }, question, limits);
     return { answer, ...(entry.crisis === calm.name && { facts }) };
   } catch (error) {
     if (!(error instanceof InputError) || !isFurther(entry) || question.page?.needsAll === true) throw error;
-    broken ??= yield* decideSingly(
-      { ...entry, facts },
-      { ...limits, maxStates: question.mostStates ?? usualStatesOfACell },
-    );
+    broken ??= yield* decideSingly({ ...entry, facts }, limitsOfOne);
     return { answer: { refusal: error.message.split("\n")[0]!, broken } };
   }
 }

@@ -4,7 +4,7 @@ import { atMostOneLeads, oneLeaderPerEpoch } from "../../../../spec/claims/elect
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { storeCrash } from "../../../../spec/crisis.ts";
 import { namedCrises } from "../../../catalogue/crises.ts";
-import { isVariant } from "../../../catalogue/entry.ts";
+import { hasItsFault, isVariant } from "../../../catalogue/entry.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { hazards } from "../../../checker/semantics/scenario.ts";
@@ -38,7 +38,10 @@ function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   const cell = failures.find((one) => isNamed || isWithinPremises(one) || isAlarming(one));
   const isBroken = cell !== undefined && isBrokenPromise(cell);
   const entries = all.map(({ entry }) => entry);
-  const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
+  const partly = refused.find((one) => !hasItsFault(one.entry) && isBrokenPromise(one));
+  if (partly !== undefined && !isBroken)
+    return [`see ${nameRun(partly)} under ${partly.crisis}`, partly.reason!.command!];
+  const thrown = refused.find(({ entry }) => hasItsFault(entry) && findWeight(entry, entries) !== "nothing");
   if (thrown !== undefined && !isBroken) {
     return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
   }

@@ -10,6 +10,7 @@ import type { HeldWithin } from "../../../../checker/decide/index.ts";
 import { circumstances, type Scenario, withWitnesses } from "../../../../checker/index.ts";
 import { checkModel } from "../../../../checker/semantics/check-model.ts";
 import type { CellResult } from "../../../../matrix/cell-result.ts";
+import { isBrokenPromise } from "../../../../matrix/marks.ts";
 import { wrapped } from "../../../../output/text/layout.ts";
 import { printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
@@ -18,7 +19,7 @@ import { describePause } from "../../../report/left-out.ts";
 import { warnOfBounds } from "../below-table.ts";
 import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
-import { compareTables, type Difference, type ExpectedCell } from "./compare.ts";
+import { compareTables, type Difference, type ExpectedCell, keyOf } from "./compare.ts";
 import { checkReplaceable, findOtherOptions, readTable, selectRows, type TableFile, writeTable } from "./file.ts";
 import { acceptanceLines, differenceLines } from "./report.ts";
 
@@ -55,23 +56,23 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
   if (isUpdate) checkReplaceable(file);
   const table = isUpdate ? undefined : readTable(file, entries.filter(hasItsFault));
   const compared = table === undefined ? entries : selectRows(file, table.cells, entries);
-  const lacking = entries.filter((entry) => !compared.includes(entry)).map(({ crisis }) => crisis!);
+  const lacking = entries
+    .filter((entry) => hasItsFault(entry) && !compared.includes(entry))
+    .map(({ crisis }) => crisis!);
   // `--nodes 3` is the same option as none, but leaves out a row.
   const isAsked = (cell: PlainCell): boolean =>
     !isFurther(cell) || entries.some(({ crisis }) => crisis === cell.crisis);
   const unanswered = entries.filter((entry) => !hasItsFault(entry));
   const isAnswered = (cell: PlainCell): boolean => !unanswered.some(({ crisis }) => crisis === cell.crisis);
-  const expected = (table?.cells ?? [])
-    .filter(isAsked)
-    .filter(isAnswered)
-    .map((cell) => markLapsed(cell, entries));
+  const stored = (table?.cells ?? []).filter(isAsked).map((cell) => markLapsed(cell, entries));
+  const expected = stored.filter(isAnswered);
   const isEarlier = table !== undefined && table.searches === undefined;
   const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
   const notes = [
     ...(isEarlier ? [earlierNote] : []),
     ...unanswered.map(
       ({ crisis, missingFault }) =>
-        `The row ${crisis} has no answer, and is not compared: ${describeMissingFault(missingFault!)}.`,
+        `The row ${crisis} has no answer, so only a broken promise in it can count: ${describeMissingFault(missingFault!)}.`,
     ),
     ...(lacking.length === 0
       ? []
@@ -87,7 +88,11 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
         const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
         return { status: 3, lines: wrapped(text, page.width), differences: [], isCutShort: true };
       }
-      const cells = [...all.flatMap(listCells), ...refused.filter(isAnswered)];
+      // A row without an answer can still break a promise, under the faults that are left.
+      const broken = refused.filter((cell) => !isAnswered(cell) && isBrokenPromise(cell));
+      const isWritten = (cell: PlainCell): boolean => broken.some(({ crisis }) => crisis === cell.crisis);
+      const ofUnanswered = isUpdate ? refused.filter(isWritten) : broken;
+      const cells = [...all.flatMap(listCells), ...refused.filter(isAnswered), ...ofUnanswered];
       if (isUpdate && cells.length === 0) {
         const text = `No row has an answer with these options, so ${printable(file.path)} was not written.`;
         return { status: 3, lines: wrapped(text, page.width), differences: [] };
@@ -101,7 +106,8 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
             : wrapped(`It replaces all cells of a table that was written with ${other}.`, page.width);
         return { status: 0, lines: [...acceptanceLines(cells, file, page), ...replaced], differences: [] };
       }
-      const differences = compareTables(expected, cells, witnesses, isEarlier);
+      const ofBroken = stored.filter((cell) => broken.some((now) => keyOf(now) === keyOf(cell)));
+      const differences = compareTables([...expected, ...ofBroken], cells, witnesses, isEarlier);
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
       const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));

@@ -4,7 +4,7 @@ import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { isFurther, namedCrises } from "../../../../catalogue/crises.ts";
-import { changed, type Entry, hasItsFault } from "../../../../catalogue/entry.ts";
+import { changed, type Entry, hasItsFault, hasPartOfItsFault } from "../../../../catalogue/entry.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../../../../checker/index.ts";
 import { findField } from "../../../../checker/semantics/measures.ts";
 import { isBrokenPromise } from "../../../../matrix/marks.ts";
@@ -109,9 +109,10 @@ export function selectRows(
   entries: readonly Entry[],
 ): readonly Entry[] {
   const areNamed = call.options.some(([option]) => option === "crisis");
+  const isSearched = (entry: Entry): boolean => hasItsFault(entry) || hasPartOfItsFault(entry);
   return entries.filter(
     (entry) =>
-      areNamed || !isFurther(entry) || !hasItsFault(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
+      areNamed || !isFurther(entry) || !isSearched(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
   );
 }
 
@@ -146,7 +147,9 @@ function findWrongCell(cells: readonly PlainCell[]): string | undefined {
   }
   for (const crisis of new Set(cells.map((cell) => cell.crisis))) {
     const [first, ...others] = cells.filter((cell) => cell.crisis === crisis);
-    const isRefused = isFurther({ crisis }) && first!.word === "not tested" && others.every(isBrokenPromise);
+    // A usual row without an answer is only written if it breaks a promise.
+    const mayBeRefused = isFurther({ crisis }) || others.length > 0;
+    const isRefused = mayBeRefused && first!.word === "not tested" && others.every(isBrokenPromise);
     if (isRefused) continue;
     // A witness has a cell only where it is violated.
     const lost = cells.find((cell) => !isBrokenPromise(cell) && !keys.has(keyOf({ ...cell, crisis })));
