@@ -8,7 +8,7 @@ export const limitOptions = {
   "max-states": {
     takes: "number",
     least: 1,
-    words: "Stop at about N states; 50 million by default",
+    words: "Stop each search at about N states; 50 million by default",
   },
   "max-cells": {
     takes: "number",
