@@ -58,6 +58,8 @@ export interface MissingFault {
   readonly fault: string;
   /** The option that removes it, such as `--crashing`. */
   readonly option: string;
+  /** Set if some other fault of the crisis can still happen. */
+  readonly isPartOfCrisis?: true;
   /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
   readonly isImpossible?: true;
 }
@@ -75,6 +77,11 @@ export function nameWithRequest(cell: string): string {
 /** Whether an entry has no run with a request, although its model declares some. */
 export function leavesOutRequests({ model, scenario }: Pick<Entry, "model" | "scenario">): boolean {
   return model.requests !== undefined && scenario.requests === 0;
+}
+
+/** Whether the options have left an entry only some of its faults. It has no answer then, but can break a promise. */
+export function hasPartOfItsFault({ missingFault }: Entry): boolean {
+  return missingFault?.isPartOfCrisis === true && missingFault.isImpossible !== true;
 }
 
 /** Whether the options have left an entry its fault. */

@@ -136,6 +136,48 @@ describe("If the options remove the fault of a row", () => {
   });
 });
 
+describe("If the options remove only a part of the faults of a crisis", () => {
+  const file = save(write("atMostOneLeads(everythingBut())", "step: (_, state) => [state],"));
+
+  test.each([
+    ["--crisis crash-and-return --restarts 0", "--restarts rules out a restart"],
+    ["--crisis crash-and-partition --partitions 0", "--partitions rules out a partition"],
+  ])("check %s passes and says what is left out, but the row has no answer", async (options, reason) => {
+    const sentence = `Only a part of the crisis was tried, since ${reason}.`;
+    const { status, out } = await run(`check ${file} ${options} --junit part.xml`);
+    expect([status, out.replaceAll("\n", " ")]).toEqual([0, expect.stringContaining(sentence)]);
+    expect(read("part.xml")).toContain(sentence);
+    const { verdicts, missingPart } = JSON.parse((await run(`check ${file} ${options} --json`)).out);
+    expect([verdicts[0].verdict, verdicts[0].notTested, missingPart]).toEqual(["holds", undefined, sentence]);
+    expect(await tabulate(`${file} ${options}`)).toEqual([3]);
+  });
+
+  const crashFree = `kit.always("no crash", ({ faults }) => faults.crashes === 0)`;
+  const partly = "--crisis crash-and-return --restarts 0 --safe";
+
+  test("a promise that the remaining faults break still fails the matrix", async () => {
+    const lock = saveLock({ claims: crashFree });
+    expect(await tabulate(`${lock} ${partly}`)).toEqual([1]);
+    expect(await tabulate(`${lock} ${partly} --crisis calm --junit broken.xml`)).toEqual([1, "one, holds"]);
+    expect(read("broken.xml")).toContain("<failure");
+    const { out } = await run(`matrix ${lock} ${partly}`);
+    const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
+    expect([command, (await run(command)).status]).toEqual([expect.stringMatching(/^check /), 1]);
+  });
+
+  test("it also fails an expected table, until the table accepts it", async () => {
+    const source = read(saveLock({ claims: crashFree }));
+    const compare = async (text: string, more = ""): Promise<number> => {
+      // A module is imported only once, so each version has its own file.
+      return (await run(`matrix ${save(text)} ${partly} --crisis calm --expect partly.json${more}`)).status;
+    };
+    expect(await compare(source.replace("crashes === 0", "crashes < 2"), " --update")).toBe(0);
+    expect(await compare(source)).toBe(1);
+    expect(await compare(source, " --update")).toBe(0);
+    expect(await compare(source)).toBe(0);
+  });
+});
+
 describe("If --crashing spares some processes under a leader crash", () => {
   // Process 1 always leads, and nobody takes over. In the second model, the terms of the others rise without end.
   const beat = `step: ({ self }, state) => (self === 1 ? [state, setTimer("beat")] : [state]),`;
@@ -144,14 +186,17 @@ describe("If --crashing spares some processes under a leader crash", () => {
   const endless = save(write("atMostOneLeads()", count, "epochs: { state: later, message: (message) => message },"));
   const reason = "--crashing rules out a crash of a leader";
 
-  test.each([finite, endless])("no command gives an answer if only followers can crash (%#)", async (file) => {
-    const asked = `${file} --crisis leader-crash --crashing 2,3`;
-    for (const command of ["matrix", "check"]) {
-      const { status, out } = await run(`${command} ${asked}`);
-      expect([status, out.replaceAll("\n", " ")]).toEqual([3, expect.stringContaining(reason)]);
-    }
-    expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
-  });
+  test.each([finite, endless])(
+    "every command says if only followers can crash, and no row has an answer (%#)",
+    async (file) => {
+      const asked = `${file} --crisis leader-crash --crashing 2,3`;
+      for (const [command, expected] of Object.entries({ matrix: 3, check: 0 })) {
+        const { status, out } = await run(`${command} ${asked}`);
+        expect([status, out.replaceAll("\n", " ")]).toEqual([expected, expect.stringContaining(reason)]);
+      }
+      expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
+    },
+  );
 
   test("the row has its answer if a leader can crash", async () => {
     expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([0, "one, stuck, holds"]);
@@ -198,7 +243,49 @@ describe("If the options contradict the scenario of a row", () => {
 });
 
 describe("With a store", () => {
-  test("a promise counts for its crash only if the claim names that, in every command", async () => {
+  describe("a safety promise under a leader crash counts for a crash of the store", () => {
+    // The store admits one client. A client that hears nothing from the store leads anyway.
+    const file = save(`import { atMostOneLeads, calm, leaderCrash, send, setTimer } from "interregnum";
+function serve(state, { type, from }) {
+  return type === "receive" ? [{ isTaken: true }, send(from, { isGranted: !state.isTaken })] : [state];
+}
+function apply(state, { type, message }) {
+  if (type === "start") return [state, send(1, {}), setTimer("wait")];
+  return type === "receive" ? [{ leads: message.isGranted }] : [{ leads: state.leads ?? true }];
+}
+export default {
+  store: 1,
+  claims: [atMostOneLeads([calm, leaderCrash])],
+  protocol: {
+    name: "impatient",
+    init: () => ({}),
+    durable: () => null,
+    leadership: ({ self }, { leads }) => ({ leader: leads ? self : null }),
+    timers: () => ({ wait: 2 }),
+    step: ({ self }, state, event) => (self === 1 ? serve : apply)(state, event),
+  },
+};`);
+    const asked = `${file} --crisis store-crash`;
+
+    test("in check and matrix, with their JSON and JUnit", { tags: "gate" }, async () => {
+      expect((await run(`check ${file} --crisis leader-crash --claimed`)).status).toBe(0);
+      const { status, out } = await run(`check ${asked} --claimed --json --junit safety.xml`);
+      expect([status, JSON.parse(out).verdicts[0]]).toMatchObject([1, { verdict: "violated", claimed: true }]);
+      expect(read("safety.xml")).toContain("<failure");
+      expect(await tabulate(`${asked} --safe --junit safety-rows.xml`)).toEqual([1, "two, violated"]);
+      expect(read("safety-rows.xml")).toContain("<failure");
+    });
+
+    test("on the page and in an expected table", async () => {
+      expect((await run(`docs ${asked} --out safety`)).out).toContain("Violated within");
+      await run(`matrix ${asked} --safe --expect safety.json --update`);
+      expect(JSON.parse(read("safety.json")).cells).toContainEqual(
+        expect.objectContaining({ claim: "at most one leads", answer: "violated" }),
+      );
+    });
+  });
+
+  test("a liveness promise counts for its crash only if the claim names that, in every command", async () => {
     for (const [premise, status, answer] of [
       ["leaderCrash", 0, "(violated)"],
       ["storeCrash", 1, "violated"],
