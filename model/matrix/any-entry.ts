@@ -85,10 +85,20 @@ export function* decideClaims(
       return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
     });
   });
-  // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
-  const verdicts = decision.verdicts.map(
-    (one): Verdict => (isCutWithRequests(one) ? { ...one, verdict: "holds within bounds" } : one),
-  );
+  return countRequests(model, entry, decision);
+}
+
+/**
+ * A cell has one mark for the runs with and without requests. So a claim only holds within bounds unless both kinds of
+ * run were decided. If the user has set the number of requests, the cell stands for that number.
+ */
+function countRequests(model: Model, { given = [] }: Entry, decision: Decision): Decision {
+  const needsRequest = !given.includes("requests") && decision.scenario.requests === 0 && hasRequests(model, decision);
+  const verdicts = decision.verdicts.map((one): Verdict => {
+    if (one.verdict !== "holds" || !isRefutable(one)) return one;
+    const isOpen = isCutWithRequests(one) || (needsRequest && (one.withRequests?.same ?? 0) === 0);
+    return isOpen ? { ...one, verdict: "holds within bounds", isWholeWithoutRequests: true } : one;
+  });
   return { ...decision, verdicts };
 }
 
@@ -203,7 +213,9 @@ function* decideLeaders({ asked, limit }: Row): Generator<Progress, Leaders> {
   const wider = findWiderScenario(asked.scenario, first, atMostOneLeads().name);
   if (wider === null) return { widened: asked, decision: first, earlier: [], ...own };
 
-  const again = yield* decideClaims(model, fix(asked, wider), limit, { recorded: ofLeaders });
+  // If two lead without a request, one may still give them the same epoch.
+  const fixed = { ...fix(asked, wider), ...(wider.requests === 0 && { given: asked.given ?? [] }) };
+  const again = yield* decideClaims(model, fixed, limit, { recorded: ofLeaders });
   const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
     again.verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
   return {

@@ -71,7 +71,7 @@ export function* addRecoveryOutlook(
   const options = { ...chooseOptions(asked, limits, { isRecovery: true }), recorded };
   const decision = yield* addOutlook(modelOf(entry), exploration, options, {
     scenario: { ...entry.scenario, bounds: { ...asked.scenario.bounds, ...safety.scenario.bounds } },
-    bounds: safety.verdicts.find(({ verdict }) => verdict === "holds within bounds")?.bounds,
+    bounds: safety.verdicts.find(({ verdict, bounds }) => verdict === "holds within bounds" && bounds)?.bounds,
     isSearched: true,
     isWalked: needsLongWalks,
   });

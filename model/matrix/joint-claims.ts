@@ -53,7 +53,9 @@ export function takePart(both: Decision, model: Model): Decision {
   const hasVerdicts = ({ verdicts }: Exploration): boolean => verdicts.length > 0;
   const { trial, unmarked: _, ...part } = select(both);
   const unmarked = both.unmarked?.filter((name) => claims.some((claim) => claim.name === name)) ?? [];
-  const isDecided = part.verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated");
+  const isDecided = part.verdicts.every(
+    ({ verdict, isWholeWithoutRequests }) => verdict === "holds" || verdict === "violated" || isWholeWithoutRequests,
+  );
   const { growth: __, covered: ___, ...finished } = part;
   const isEnough = isDecided && !isFinished(both) && both.stopped !== "interrupted";
   const decision: Decision = isEnough

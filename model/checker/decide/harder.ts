@@ -53,6 +53,7 @@ export function listHarder(given: Scenario, fault: OpenFault | undefined, addsRe
     ...list("requests", "walks", asked.slice(-1)),
     ...list("longer fault", "walks", inLong(asked.at(-1))),
     ...list("requests without bounds", "search", unbounded),
+    ...list("requests", "glance", given.requests === 0 ? asked.slice(0, 1) : []),
     ...list("longer fault", "search", searched),
     ...list("longer fault", "glance", counted),
     ...list("longer fault", "pursuit", counted),

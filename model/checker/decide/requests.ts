@@ -10,7 +10,7 @@ import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt, isRefusal, unlessRefused } from "./attempt.ts";
-import { statesOfFirstLevels, withoutFarSearch } from "./choice-options.ts";
+import { measureEffort, statesOfFirstLevels, withoutFarSearch } from "./choice-options.ts";
 import { addRefutations, type Decision, isRefutable, keepOnly } from "./decision.ts";
 import { mostStatesForAProbe } from "./failover.ts";
 import type { Harder } from "./harder.ts";
@@ -35,6 +35,13 @@ const mostWorkWithRequests = 1_000;
  */
 const leastGrowth = 4;
 
+/** A search with a request needs about this many times the states to get as deep as the one without. */
+const usualGrowth = 10;
+
+/** {@link searchFirstRequest} may have this many times the states of a cell, and this many counted milliseconds. */
+const reachOfFirstRequest = 15;
+const mostWorkWithFirstRequest = 5_000;
+
 /** Whether some process can get a request. */
 export function hasRequests(
   model: Model,
@@ -50,7 +57,7 @@ export function hasRequests(
 
 /** The most states of a short search with requests. */
 export function limitWithRequests({ options: { maxStates = mostStatesWithRequests }, decision }: Inquiry): number {
-  return Math.min(maxStates, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * decision!.states));
+  return Math.min(maxStates, mostStatesWithRequests, Math.max(mostStatesForAProbe, usualGrowth * decision!.states));
 }
 
 /** The searches with one more request. Yields progress. */
@@ -76,6 +83,28 @@ export function* searchWithRequests(
   if (withheld.length === 0) return [relative];
   const names = withheld.map(({ claim }) => claim);
   return [relative, yield* exploring(model, scenario, { ...options, claims: names, findsGrowth: false })];
+}
+
+/**
+ * Looks further for a counterexample with one request, if the short searches have not ended. Yields progress.
+ *
+ * @remarks
+ * A request multiplies the states, so a short search may not get as deep as the search without requests. This one is
+ * breadth first, and only for claims about states and steps. Each of its states costs far less than one of a graph.
+ */
+export function* searchFirstRequest(
+  inquiry: Inquiry,
+  scenario: Scenario,
+  claims: readonly string[],
+): Generator<Progress, readonly Exploration[]> {
+  const { model, options, decision, statesOfAFurtherSearch } = inquiry;
+  const maxStates = Math.min(usualGrowth * decision!.states, reachOfFirstRequest * statesOfAFurtherSearch);
+  const isQuickLook = measureEffort(options) < 1;
+  if (isQuickLook || maxStates <= limitWithRequests(inquiry)) return [];
+  const way = { claims, maxStates, symmetry: false, staysAfter: false, findsGrowth: false };
+  const attempt = new Attempt(model, scenario, { ...share(options), ...way });
+  const found = yield* attempt.spending(mostWorkWithFirstRequest);
+  return [found.stopped === "interrupted" ? { ...found, stopped: "states" } : found];
 }
 
 function listSearches(tried: readonly Tried[], wanted: Harder["change"] = "requests"): readonly Exploration[] {

@@ -54,6 +54,8 @@ export interface Verdict {
     /** Set by the commands: what the code does with more than `same` requests that they cannot decide for all terms. */
     readonly obstacle?: string;
   };
+  /** Set by `matrix` and `docs` if a claim holds without requests, and “within bounds” only because of the runs with them. */
+  readonly isWholeWithoutRequests?: true;
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
   readonly claimed: boolean;
   readonly under: readonly Crisis[];

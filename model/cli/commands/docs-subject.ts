@@ -170,7 +170,7 @@ function describeRequests({ model }: Entry, decision: Decision, verdict: Verdict
   if (verdict.verdict === "violated") return { needsRequest: requests > 0 && decision.scenario.requests === 0 };
   return {
     lacksRequests: lacksRequests(model, decision, verdict),
-    isWholeWithoutRequests: isCutWithRequests(verdict) && isForAllTermsWithoutRequests(verdict),
+    isWholeWithoutRequests: verdict.isWholeWithoutRequests === true && isForAllTermsWithoutRequests(verdict),
   };
 }
 

@@ -49,6 +49,7 @@ import {
   limitWithRequests,
   mostStatesWithRequests,
   noteRequests,
+  searchFirstRequest,
   searchWithRequests,
   type Tried,
 } from "../requests.ts";
@@ -115,6 +116,10 @@ function selectClaims(
       change === "requests" && (choice.hasWalks === false || countExplored(decision, tried) === mostRequests);
     // Walks cannot refute a claim about infinite runs.
     return isSeen ? [] : open.filter((one) => !isAboutRuns(one));
+  }
+  if (way === "glance" && change === "requests") {
+    const isOpen = (one: Verdict): boolean => one.verdict === "holds" && countDecided(one, tried).same === 0;
+    return open.filter((one) => !isAboutRuns(one) && isOpen(one));
   }
   if (way === "pursuit") {
     const covering = tried.filter((earlier) => earlier.way === "search" && isPartOf(scenario, earlier.scenario));
@@ -211,9 +216,10 @@ function* searchOtherwise(
 /** Finds what needs more steps of one kind in a row than a random walk takes. */
 function* glance(
   inquiry: Inquiry,
-  { scenario }: Harder,
+  { change, scenario }: Harder,
   claims: readonly string[],
 ): Generator<Progress, readonly Exploration[]> {
+  if (change === "requests") return yield* searchFirstRequest(inquiry, scenario, claims);
   const limits = shorten({ ...share(inquiry.options), maxStates: inquiry.statesOfAFurtherSearch });
   return [yield* exploring(inquiry.model, scenario, { ...limits, claims, symmetry: false, findsGrowth: false })];
 }

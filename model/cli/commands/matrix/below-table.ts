@@ -9,9 +9,9 @@ import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { listed, printable } from "../../../output/text/words.ts";
 import type { Page } from "../../../output/trace/lines.ts";
 import { describeNarrowBounds } from "../../report/left-out.ts";
-import { unclaimedViolationsIn } from "../../report/own-claims.ts";
+import { markClaims, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { nameOf } from "../../report/verdicts.ts";
-import type { Cell } from "./cells.ts";
+import { type Cell, listCells } from "./cells.ts";
 
 /** Something to say about one row. */
 export type Finding = readonly [text: string, entry: Entry];
@@ -77,6 +77,13 @@ export function warnOfBounds(all: readonly CellResult[], refused: readonly Cell[
   return [...groupFindings(narrow)].map(([text, rows]) => `Bounds ${nameRows(rows, entries)}: ${text}.`);
 }
 
+/** Why a row has a ≤ that no bound explains. The column of the claims shows only the worst of them. */
+function explainRequests(found: CellResult): readonly string[] {
+  const showsClaims = found.own !== undefined && markClaims(found.own)?.word === "holds";
+  const shown = listCells(found).filter(({ column }) => column !== "claim" || showsClaims);
+  return shown.some(({ lacksRequests }) => lacksRequests) ? ["some runs with requests are not decided"] : [];
+}
+
 /** The lines directly below the table. */
 export function explainCells(all: readonly CellResult[], refused: readonly Cell[], page: Page): readonly string[] {
   const { width, paint } = page;
@@ -112,6 +119,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
       ...(reason!.command === undefined ? [] : [`  ${reason!.command}`]),
     ]),
     ...warnOfBounds(all, refused).flatMap((sentence) => wrapped(sentence, width)),
+    ...write("≤ ", collect(explainRequests), (text, rows) => `${rows}: ${text}.`),
     ...[...minorities].flatMap((sentence) => wrapped(sentence, width)),
     ...write("", proved, (name, rows) => `“${name}” is proved for any cluster size ${rows}.`),
   ];

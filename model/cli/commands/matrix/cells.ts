@@ -1,5 +1,7 @@
 /** The cells of a table one by one, each with what was explored for it and the run that shows its failure. */
 
+import { atMostOneLeads } from "../../../../spec/claims/election.ts";
+import { epochsTellLeadersApart } from "../../../../spec/claims/fencing.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
 import { findSource, isOpenClaim } from "../../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
@@ -41,7 +43,7 @@ import { type Page, traceLines } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
 import { selectClaim, writeFairness } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
-import { describeIsolatedLeaders } from "../../report/left-out.ts";
+import { describeIsolatedLeaders, holdsWithinChosenBounds } from "../../report/left-out.ts";
 import { isUntested, markOpen } from "../../report/own-claims.ts";
 
 /** Where a cell stands, and what was explored for it. */
@@ -68,6 +70,8 @@ export interface CellRecord extends CellScope {
 /** A cell of this run. */
 export interface Cell extends PlainCell {
   readonly entry: Entry;
+  /** Set if the answer has the sign ≤ only because runs with requests are not decided. */
+  readonly lacksRequests?: true;
   /** Why the answer is not better, if that is known. */
   readonly reason?: Reason | undefined;
 }
@@ -103,7 +107,9 @@ function readLeaders(found: CellResult): Cell {
   const { word, because, isWithinBounds } = answer;
   const { entry, exploration } = found;
   const shown = because === null ? undefined : shownOf(found, because);
-  const chosen = exploration.verdicts.find(({ verdict }) => verdict === "holds within bounds")?.bounds;
+  const chosen = exploration.verdicts.find(holdsWithinChosenBounds)?.bounds;
+  const { name } = word === "one" ? atMostOneLeads() : epochsTellLeadersApart();
+  const favourable = exploration.verdicts.find(({ claim }) => claim === name);
   const holding = word === "two" ? [] : exploration.verdicts.flatMap(({ withRequests }) => withRequests ?? []);
   return {
     entry,
@@ -114,9 +120,14 @@ function readLeaders(found: CellResult): Cell {
       exploration.scenario,
       holding.length === 0 ? 0 : Math.min(...holding.map((one) => one.withinBounds)),
     ),
-    bounds: isWithinBounds ? { ...exploration.scenario.bounds, ...chosen } : {},
+    ...(isWithinBounds ? readLimits(favourable, { ...exploration.scenario.bounds, ...chosen }) : { bounds: {} }),
     reason: shown && explain(shown.verdict, commandOf(found, because!)),
   };
+}
+
+/** Why a cell has the sign ≤. Without requests, the bounds of its scenario may have cut off nothing. */
+function readLimits(verdict: Verdict | undefined, bounds: Scenario["bounds"]): Pick<Cell, "bounds" | "lacksRequests"> {
+  return verdict?.isWholeWithoutRequests ? { bounds: {}, lacksRequests: true } : { bounds };
 }
 
 function readRecovery(found: CellResult & RecoveryResult): Cell {
@@ -157,6 +168,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   const { claim, claimed, notTested, withRequests } = verdict;
   const source: Exploration = findSource(claim, own.trial) ?? own;
   const { word, isWithinBounds } = markClaim(verdict);
+  const bounds = { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds };
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
@@ -166,7 +178,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
     isPromised: claimed,
     isWithinBounds,
     faults: listFaults(source.scenario, withRequests?.withinBounds),
-    bounds: isWithinBounds ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
+    ...(isWithinBounds ? readLimits(verdict, bounds) : { bounds: {} }),
   };
   if (notTested !== undefined)
     return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested, own.verdicts)}.` } };

@@ -7,7 +7,6 @@ import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../m
 import { counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
-import { isForAllTermsWithoutRequests } from "../../report/left-out.ts";
 import { labelResult, passedWithWarnings } from "../../report/result.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
 import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
@@ -92,9 +91,7 @@ function describeAllTerms({ all, entries, isCutShort }: Table): string {
     return isTested && verdicts.every(({ verdict }) => verdict === "holds");
   });
   if (holding.length === 0 || isCutShort) return "";
-  const lacksRequests = holding.some(({ own }) => own!.verdicts.some(isForAllTermsWithoutRequests));
-  const runs = lacksRequests ? " without requests" : "";
-  return `the claims of ${holding.length} of ${counted(entries.length, "row")} hold for all terms${runs}`;
+  return `the claims of ${holding.length} of ${counted(entries.length, "row")} hold for all terms`;
 }
 
 function explainStatus(table: Table): readonly [word: string, cause: string] {
