@@ -31,6 +31,7 @@ import { needsRuns } from "../catalogue/leaders.ts";
 import { steppingDownClaimsFor } from "../catalogue/recoveries.ts";
 import {
   addOutlook,
+  addWalksWithRequests,
   createFacts,
   EpochGraphs,
   findWiderScenario,
@@ -82,7 +83,9 @@ export function* decideClaims(
     const options = chooseOptions(entry, limits, { keepsLimit });
     return decideWithStore(model, entry, function* (asked, scenario) {
       const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
-      return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
+      if (!hasOutlook) return first;
+      const second = yield* addOutlook(asked, first, { ...options, ...limit() }, look);
+      return yield* addWalksWithRequests(asked, second, { ...options, ...limit() });
     });
   });
   return countRequests(model, entry, decision);

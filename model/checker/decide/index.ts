@@ -33,7 +33,7 @@ export { mayDrift } from "./in-sets.ts";
 export { isCounted, isFinished, judge } from "./judge.ts";
 export type { LongRun } from "./long-run.ts";
 export { exploringInOneGraph } from "./one-graph.ts";
-export { addOutlook } from "./outlook.ts";
+export { addOutlook, addWalksWithRequests } from "./outlook.ts";
 export { refuteBeyondBounds } from "./refute.ts";
 export { lengthenFault } from "./replacement.ts";
 export { hasRequests } from "./requests.ts";

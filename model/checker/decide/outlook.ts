@@ -110,6 +110,29 @@ export function* addOutlook(
   return decision;
 }
 
+/**
+ * Takes long walks with requests for the claims about infinite runs that hold only without them. A claim keeps its
+ * verdict, and gets the walk that misses it. Yields progress.
+ */
+export function* addWalksWithRequests(
+  model: Model,
+  given: Decision,
+  options: DecideOptions,
+): Generator<Progress, Decision> {
+  const open = given.verdicts.filter(
+    ({ verdict, withRequests, longWalk }) => verdict === "holds" && withRequests?.same === 0 && longWalk === undefined,
+  );
+  const claims = checkModel(model, "decide")
+    .claims.filter(isLiveness)
+    .filter(({ name, kind }) => kind !== "recoverable" && open.some(({ claim }) => claim === name));
+  let decision = given;
+  for (const claim of claims) {
+    const longWalk = yield* findLongRun(model, { ...given.scenario, requests: mostRequests }, claim, options);
+    if (longWalk !== null) decision = note(decision, claim.name, { longWalk });
+  }
+  return decision;
+}
+
 /** The scenario with a longer fault, unless the user has set its ticks. */
 function lengthenOnce({ scenario, fault, asked }: Inquiry, known: Decision): Scenario {
   if (fault === undefined) return scenario;

@@ -124,3 +124,42 @@ describe("a request that gives too many states for any search", { tags: "long" }
     expect(out).toContain("was one, is now one ≤");
   });
 });
+
+describe("a leader that never stays after a request", { tags: "long" }, () => {
+  // Process 1 leads at once. After a request, it gives up and takes the lead in turns, and counts them.
+  const source = `import { oneLeadsForGood, setTimer } from "${spec}";
+    export default {
+      requests: (process) => (process === 1 ? ["campaign"] : []),
+      protocol: {
+        name: "restless",
+        init: () => ({ turns: 0 }),
+        durable: () => null,
+        leadership: (_cluster, { turns }) => ({ leader: turns % 2 === 0 ? 1 : null }),
+        timers: () => ({ turn: 1 }),
+        step: (_cluster, state, event) =>
+          event.type === "start" ? [state] : [{ turns: state.turns + 1 }, setTimer("turn")],
+      },
+      claims: [oneLeadsForGood()],
+    };`;
+  const calm = ["--crisis", "calm", "--max-states", "2000"];
+
+  test("may loop in both columns, and the report leads to that run", async () => {
+    const { status, out } = await run("matrix", save("restless", source), ...calm, "--trace");
+    expect(status).toBe(0);
+    expect(out).toMatch(/calm one ≤ may loop may loop/);
+    expect(out).toContain("It may loop even without faults, in a run with a request");
+    expect(out).toContain("For a verdict, declare “epochs”");
+    expect(out).not.toContain("Passed");
+  });
+
+  test.each([
+    ["holds", {}, 0],
+    ["holds", { requests: 1 }, 1],
+    ["holds ≤", {}, 1],
+  ])("is compared with a table that says %s with %j", async (answer, faults, status) => {
+    const options = [save("restless", source), ...calm, "--expect", "restless.json"];
+    await run("matrix", ...options, "--update");
+    editTable("restless.json", (cell) => (cell["column"] === "claim" ? { ...cell, answer, faults } : cell));
+    expect((await run("matrix", ...options)).status).toBe(status);
+  });
+});

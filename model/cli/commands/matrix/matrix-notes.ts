@@ -6,7 +6,7 @@ import { calm } from "../../../../spec/crisis.ts";
 import { listCrises } from "../../../catalogue/crises.ts";
 import { hasRequests, isFinished } from "../../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../../checker/index.ts";
-import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
+import { type CellResult, findLongRunIn, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
 import { isBlank } from "../../../matrix/marks.ts";
 import { nameClaim } from "../../../output/text/claims.ts";
 import { describeDeadEnd } from "../../../output/text/dead-end.ts";
@@ -61,9 +61,21 @@ export function listWarnings(all: readonly CellResult[]): readonly string[] {
     ...(!isInterrupted && !isLeaderless(all) && all.some(mayNeverElect)
       ? ["No process was seen to lead without faults, so the election may never finish."]
       : []),
+    ...(isInterrupted ? [] : describeCalmLoop(all)),
     ...(isMostlyOpen ? describeSize(all) : []),
     ...describeDeclarations(listDecisions(all.filter(({ entry }) => entry.given !== undefined))),
   ];
+}
+
+/** A livelock without faults is in every row, and easily taken for a limit of the search. */
+function describeCalmLoop(all: readonly CellResult[]): readonly string[] {
+  const found = all.find(({ entry }) => entry.crisis === calm.name);
+  if (found === undefined || !hasRecovery(found) || mayNeverElect(found) || isLeaderless(all)) return [];
+  if (recoveryOf(found).outlook !== "may loop") return [];
+  const { trace } = findLongRunIn(found.recovery)!;
+  const cause = trace.steps.some(({ action }) => action.type === "request") ? ", in a run with a request" : "";
+  const remedy = found.entry.model.epochs === undefined ? " For a verdict, declare “epochs” in your model." : "";
+  return [`It may loop even without faults${cause}: --crisis calm --trace shows that livelock.${remedy}`];
 }
 
 /** A search with a low limit sees no leader either, so a long run must confirm it. */

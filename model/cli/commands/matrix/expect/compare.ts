@@ -64,6 +64,7 @@ function compareCells(before: ExpectedCell, now: PlainCell, isEarlier: boolean):
   // Knowing more is not getting worse.
   const isConfirmed = before.word === "may loop" && (now.word === "loops" || now.word === "violated");
   const isFirstWalk = isEarlier && now.column === "claim" && before.word === "undecided" && now.word === "may loop";
+  if (loopsOnlyBeyond(before, now)) return "changed";
   if (isFirstWalk || (isConfirmed && isPromise(before) === isPromise(now))) return "changed";
   if (best > worstBefore || (best > bestBefore && isFailure(now))) return "worse";
   if (isFailure(now) && isPromise(now) && !isPromise(before)) return "worse";
@@ -87,6 +88,15 @@ function isCutOnlyBeyond(before: PlainCell, now: PlainCell): boolean {
   const isNewlyCut = now.column !== "recovery" && now.isWithinBounds && !before.isWithinBounds;
   const keepsRequests = (now.faults["requests"] ?? 0) >= (before.faults["requests"] ?? 0);
   return isNewlyCut && keepsRequests && Object.keys(now.bounds).length === 0;
+}
+
+/**
+ * Whether a claim may loop only with requests, and the table has it without any. A cell with ≤ is no such case: its
+ * walks with requests have met the claim.
+ */
+function loopsOnlyBeyond(before: PlainCell, now: PlainCell): boolean {
+  const wasWithoutRequests = before.word === "holds" && !before.isWithinBounds && !before.faults["requests"];
+  return wasWithoutRequests && now.needsRequest === true;
 }
 
 /** Whether the answer now stands for less of some fault. */
