@@ -159,8 +159,12 @@ export class EpochGraphs {
 
   /** Whether a claim has its yes, or has not got one from a graph with fewer runs. */
   #isKnown(claim: Claim, scenario: Scenario): boolean {
+    // If fairness requires a restart, a run in which the process stays down is fair only while none is left.
+    const needsRestart = isLiveness(claim) && claim.fairness.returns !== "none";
+    const hasFewerRuns = (milder: Scenario): boolean =>
+      isPartOf(milder, scenario) && !(needsRestart && milder.restarts < scenario.restarts);
     const hasFailed = ({ scenario: milder, asked, findings }: Built): boolean =>
-      isPartOf(milder, scenario) && asked.some((one) => isSameQuestion(one, claim) && findings?.kept.has(one) !== true);
+      hasFewerRuns(milder) && asked.some((one) => isSameQuestion(one, claim) && findings?.kept.has(one) !== true);
     return this.#findYes(claim, claim, scenario) !== undefined || this.#built.some(hasFailed);
   }
 

@@ -87,6 +87,13 @@ describe("a lock that is unlocked on request", { tags: "long" }, () => {
     expect(out).toMatch(/late messages one ≤ .*holds ≤/);
     expect(out).toContain("≤ under late messages: some runs with requests are not decided.");
   });
+
+  test("recovers from amnesia in `matrix` and `docs`, which both assume that the store returns", async () => {
+    const amnesia = [saveLock("Release"), "--crisis", "amnesia"];
+    expect((await run("matrix", ...amnesia)).out).toContain("amnesia two recovers");
+    await run("docs", ...amnesia, "--out", "lock");
+    expect(readFileSync(join(directory, "lock/lock-Release.md"), "utf8")).toContain("| amnesia | recovers |");
+  });
 });
 
 describe("a request that gives too many states for any search", { tags: "long" }, () => {
