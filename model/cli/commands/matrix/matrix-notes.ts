@@ -27,6 +27,9 @@ import { findWeight } from "./further-rows.ts";
 import { isViolated } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
 
+/** The first advice for an open row. */
+export const checkOneRow = "To search one row much further, run check with its --crisis.";
+
 /** Sentences on all that the searches have left out, and on what would get further. */
 export function listNotes(all: readonly CellResult[]): readonly string[] {
   const warnings = listWarnings(all);
@@ -185,7 +188,7 @@ function describeChosenBounds(all: readonly CellResult[]): readonly string[] {
     "The checker has chosen these bounds, within which a leader can be replaced:",
     ...[...rows].map(([bounds, names]) => `${bounds}: ${names.join(", ")}.`),
     ...(areRequestsLeftOut ? ["These bounds are for runs without further requests."] : []),
-    "For more effort, raise --max-states. Status 0 needs --expect, or bounds that you give with --bound.",
+    `${checkOneRow} Or raise --max-states. Status 0 needs --expect, or bounds that you give with --bound.`,
   ];
 }
 

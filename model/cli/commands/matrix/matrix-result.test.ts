@@ -24,6 +24,8 @@ async function report(source: string, options: string): Promise<readonly string[
 }
 
 const alone = "atMostOneLeads(everythingBut())";
+/** Each event sends a message to every process, so that no search ends. */
+const echoes = `step: ({ processes }, state) => [state, ...processes.map((to) => send(to, "echo"))],`;
 const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
@@ -40,7 +42,7 @@ test.each([
   ],
   [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
-    /^Undecided .* unfinished\. .* Still open: a promise and the number of leaders under partition\.$/,
+    /^Undecided .* unfinished\. To search one row much further, run check .* Still open: a promise and the number of leaders under partition\.$/,
     write(alone) + untracked,
     "--crisis calm --crisis partition --safe --max-states 2",
   ],
@@ -75,6 +77,11 @@ test.each([
 
 test.each([
   [write(alone) + untracked, "--crisis partition --safe --max-states 2", /more effort: .* --safe --max-states 100000$/],
+  [
+    write(alone, echoes),
+    "--crisis calm --safe",
+    /search further .* check \S+ --crisis calm --claim at-most-one-leads$/,
+  ],
   [write(alone), "--crisis calm", /record this table .* --update$/],
   [write('sometimes("good", () => false)'), "--crisis calm", /never come .* --profile$/],
 ])("the next step fits the result (%#)", async (source, options, expected) => {

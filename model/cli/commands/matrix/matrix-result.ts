@@ -11,7 +11,7 @@ import { labelResult, passedWithWarnings } from "../../report/result.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
 import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
-import { listSearchesOfRow } from "./matrix-notes.ts";
+import { checkOneRow, listSearchesOfRow } from "./matrix-notes.ts";
 import { isUnfinished } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
@@ -139,10 +139,10 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
     ];
   }
   if (undecidedRows.length > 0)
-    return ["Undecided", `${known}, but some searches are unfinished. For more effort, raise --max-states.`];
+    return ["Undecided", `${known}, but some searches are unfinished. ${checkOneRow} Or raise --max-states.`];
   return [
     found.length === 0 ? "Within bounds only" : "Undecided",
-    `${counting}, but the checker chose the bounds. To accept them, record the table with --expect FILE --update.`,
+    `${counting}, but the checker chose the bounds. ${checkOneRow} To accept the bounds, record the table with --expect FILE --update.`,
   ];
 }
 

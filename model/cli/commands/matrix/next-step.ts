@@ -13,6 +13,7 @@ import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
 import { nameAmong } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { plainName, printable } from "../../../output/text/words.ts";
+import { checkCommand, selectClaim } from "../../report/check-command.ts";
 import { type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
@@ -75,12 +76,13 @@ function chooseStepWithoutFailure({ all, refused, status }: Outcome, call: Matri
   const limit = Number(call.options.find(([name]) => name === "max-states")?.[1] ?? usualStatesOfACell);
   const entries = all.map(({ entry }) => entry);
   const unfinished = all.filter((found) => findWeight(found.entry, entries) === "everything" && isUnfinished(found));
-  const isUndecided = unfinished
+  const undecided = unfinished
     .filter((found) => writeBoundedCheck(found) === undefined)
     .flatMap(listCells)
-    .some(({ column, word, isPromised }) => column !== "recovery" && word === "undecided" && isPromised);
+    .find(({ column, word, isPromised }) => column !== "recovery" && word === "undecided" && isPromised);
   // A user who has already raised the limit may have to accept the open cells.
-  if (status === 3 && isUndecided && limit <= usualStatesOfACell) {
+  if (status === 3 && undecided !== undefined && limit <= usualStatesOfACell) {
+    if (limit === usualStatesOfACell) return [`search further under ${undecided.crisis}`, writeCheck(undecided)];
     const options = call.options.filter(([name]) => name !== "max-states");
     const more = Math.max(4 * limit, usualStatesOfACell);
     return ["give the undecided cells more effort", writeCommand({ ...call, options }, "--max-states", `${more}`)];
@@ -89,6 +91,11 @@ function chooseStepWithoutFailure({ all, refused, status }: Outcome, call: Matri
   if (status === 3 && idle !== undefined)
     return [`decide ${idle.entry.crisis} within bounds`, writeBoundedCheck(idle)!];
   return ["record this table for your CI", writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update")];
+}
+
+/** The command that decides an open cell with the effort of `check`, which is far greater than that of a row. */
+function writeCheck({ entry, claim = atMostOneLeads().name }: Cell): string {
+  return `${checkCommand({ ...entry, relativeEpochs: false, symmetry: false })} ${selectClaim(entry, claim)}`;
 }
 
 function nameRun({ entry, claim, column, word }: Cell): string {
