@@ -147,7 +147,7 @@ const apiTexts = {
   "functions/interregnum_proof.implies": ["[Formula, Formula, ...Formula[]]"],
   "functions/interregnum_model.scheduleOf": ["scheduleOf(trace: Trace)"],
   "classes/interregnum_hosts_store.HostError": ["Also exported by hosts/browser"],
-  "modules/interregnum_hosts_runner": ["...Command<V>[]]", "interface Runner<", "An error or a warning of a host."],
+  "modules/interregnum_hosts_runner": ["...Command<V, Id>[]]", "interface Runner<", "An error or a warning of a host."],
   "modules/interregnum_raft": ['import { raft } from "interregnum/raft"', "Invariants of Raft", "It is promised"],
   "modules/interregnum_raft_model": ["Invariants of Raft"],
 };
