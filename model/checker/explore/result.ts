@@ -154,7 +154,11 @@ export interface Exploration {
   readonly cut: number;
   /** The number of states without a successor; in walks, of those in which a walk ended. */
   readonly terminal: number;
-  /** The number of distinct cells: a cell is all that belongs to one process. With diagrams, of distinct parts of cells, since the messages on each link are a part of their own. */
+  /**
+   * The number of distinct cells that the search has computed: a cell is all that belongs to one process. A few may be in
+   * no reachable state, so the number can vary with the workers. With diagrams, it counts distinct parts of cells, since
+   * the messages on each link are a part of their own.
+   */
   readonly cells: number;
   /** The number of distinct local states. */
   readonly localStates: number;

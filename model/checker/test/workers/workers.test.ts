@@ -162,6 +162,7 @@ describe("several workers find the pinned results", { tags: "long" }, () => {
   });
 });
 
-function counted({ workers: _, leaderless: __, ...rest }: Exploration): unknown {
+/** Leaves out what depends on the workers. Compiled code also numbers cells that are in no state, in an order of its own. */
+function counted({ workers: _, leaderless: __, cells: ___, ...rest }: Exploration): unknown {
   return rest;
 }
