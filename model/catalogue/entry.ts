@@ -79,9 +79,14 @@ export function leavesOutRequests({ model, scenario }: Pick<Entry, "model" | "sc
   return model.requests !== undefined && scenario.requests === 0;
 }
 
-/** Whether the options have left an entry only some of its faults. It has no answer then, but can break a promise. */
+/** Whether the options have left an entry only some of its faults. It has no answer then, but counts for the status. */
 export function hasPartOfItsFault({ missingFault }: Entry): boolean {
   return missingFault?.isPartOfCrisis === true && missingFault.isImpossible !== true;
+}
+
+/** Whether the options have left an entry anything to search. */
+export function isSearched(entry: Entry): boolean {
+  return hasItsFault(entry) || hasPartOfItsFault(entry);
 }
 
 /** Whether the options have left an entry its fault. */

@@ -125,6 +125,7 @@ const brokenPromise = v.object({
 const matrix = v.object({
   early: v.exactOptional(brokenPromise),
   broken: v.exactOptional(v.array(brokenPromise)),
+  isRestOpen: v.exactOptional(v.boolean()),
   refusal: v.exactOptional(v.string()),
   safety: v.exactOptional(v.object({ exploration, onFifo: v.nullable(exploration) })),
   recovery: v.exactOptional(

@@ -1,7 +1,7 @@
 /** How the further rows of a user's matrix differ from the others: a protocol may not be written for them. */
 
 import { findCrisis, isFurther } from "../../../catalogue/crises.ts";
-import { type Entry, hasItsFault, hasPartOfItsFault } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, isSearched } from "../../../catalogue/entry.ts";
 import { markOf } from "../../../matrix/marks.ts";
 import { printable } from "../../../output/text/words.ts";
 import { checkCommand } from "../../report/check-command.ts";
@@ -14,8 +14,8 @@ import type { Gathered } from "./matrix-runs.ts";
  * @param entries - all rows. If the user has asked only for further ones, these must give the status
  */
 export function findWeight(entry: Entry, entries: readonly Entry[]): "everything" | "violations" | "nothing" {
-  if (!hasItsFault(entry)) return hasPartOfItsFault(entry) ? "violations" : "nothing";
-  if (!isFurther(entry) || entries.filter(hasItsFault).every(isFurther)) return "everything";
+  if (!isSearched(entry)) return "nothing";
+  if (!isFurther(entry) || entries.filter(isSearched).every(isFurther)) return "everything";
   return findCrisis(entry.crisis!).fields?.nodes === undefined ? "violations" : "nothing";
 }
 

@@ -149,7 +149,22 @@ describe("If the options remove only a part of the faults of a crisis", () => {
     expect(read("part.xml")).toContain(sentence);
     const { verdicts, missingPart } = JSON.parse((await run(`check ${file} ${options} --json`)).out);
     expect([verdicts[0].verdict, verdicts[0].notTested, missingPart]).toEqual(["holds", undefined, sentence]);
-    expect(await tabulate(`${file} ${options}`)).toEqual([3]);
+    expect(await tabulate(`${file} ${options}`)).toEqual([0]);
+  });
+
+  test("the matrix has the status of the remaining faults, also from its parts", async () => {
+    const options = "--crisis crash-and-return --restarts 0";
+    expect((await run(`matrix ${file} ${options}`)).out).toContain("No row tested (exit status 0)");
+    const throwing = save(write("atMostOneLeads()", `step: () => { throw new Error("no step"); },`));
+    expect((await run(`matrix ${throwing} ${options}`)).status).toBe(2);
+    const count = `step: (_, state) => [{ ...state, count: (state.count ?? 0) + 1 }, setTimer("beat")],`;
+    const endless = `${save(write("atMostOneLeads(everythingBut())", count) + untracked)} ${options} --max-states 200`;
+    const { status, out } = await run(`matrix ${endless}`);
+    expect([status, out.replaceAll("\n", " ")]).toEqual([3, expect.stringContaining("options leave is unfinished")]);
+    for (const [asked, expected] of Object.entries({ [endless]: 3, [`${file} ${options}`]: 0 })) {
+      writeFileSync(join(directory, "rest.json"), (await run(`matrix ${asked} --shard 1/1 --json`)).out);
+      expect((await run("merge rest.json")).status).toBe(expected);
+    }
   });
 
   const crashFree = `kit.always("no crash", ({ faults }) => faults.crashes === 0)`;
@@ -190,9 +205,9 @@ describe("If --crashing spares some processes under a leader crash", () => {
     "every command says if only followers can crash, and no row has an answer (%#)",
     async (file) => {
       const asked = `${file} --crisis leader-crash --crashing 2,3`;
-      for (const [command, expected] of Object.entries({ matrix: 3, check: 0 })) {
+      for (const command of ["matrix", "check"]) {
         const { status, out } = await run(`${command} ${asked}`);
-        expect([status, out.replaceAll("\n", " ")]).toEqual([expected, expect.stringContaining(reason)]);
+        expect([status, out.replaceAll("\n", " ")]).toEqual([0, expect.stringContaining(reason)]);
       }
       expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
     },

@@ -95,11 +95,7 @@ export async function runOne(
     writeMatrixJunit(given.junit, terminal.directory, { all, refused, seconds, notes, differences, isCutShort });
     if (comparison !== undefined) return comparison.status;
     if (context.merged === undefined && gathered.length < job.entries.length) return 3;
-    const status = statusOfOne(
-      all,
-      gathered.map(({ entry }) => entry),
-      refused,
-    );
+    const status = statusOfOne(all, gathered, refused);
     return status === 0 && wasInterrupted() ? 3 : status;
   };
   const sweep = sweepOf({ ...question, ...job, onFound, onBroken, recorded: expectation?.recorded }, report);

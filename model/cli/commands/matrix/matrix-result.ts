@@ -1,6 +1,6 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 
-import { type Entry, hasItsFault, isVariant } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, hasPartOfItsFault, isSearched, isVariant } from "../../../catalogue/entry.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
@@ -104,7 +104,7 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const broken = promises === 0 ? "no promise is broken" : some;
   if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
   if (status === 1) return ["Failed", `${broken}.`];
-  if (!entries.some(hasItsFault)) return ["Undecided", "the options remove the fault of every row."];
+  if (!entries.some(isSearched)) return ["Undecided", "the options remove the fault of every row."];
   if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
   const counting =
     found.length === 0
@@ -113,6 +113,7 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   if (status === 0) {
     const isRecorded = entries.some(({ given }) => given === undefined);
     if (found.length > 0) return ["Passed with three processes", `${counting}.`];
+    if (all.length === 0) return ["No row tested", "no promise is broken under the faults that the options leave."];
     if (findRows(table, "claim", isPromisedAnd("may loop")).length > 0)
       return ["Open", "no broken promise was found, but one may loop."];
     if (isRecorded || findRows(table, "claim", isPromisedAnd("holds")).length > 0) return ["Passed", `${broken}.`];
@@ -121,6 +122,11 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
   const stops = unfinished.flatMap(listSearchesOfRow).map(({ stopped }) => stopped);
   const known = found.length === 0 ? "no broken promise was found" : counting;
+  if (unfinished.length === 0 && entries.some(hasPartOfItsFault))
+    return [
+      "Undecided",
+      `${known}, but the search under the faults that the options leave is unfinished. ${checkOneRow}`,
+    ];
   if (stops.includes("memory")) return ["Undecided", `${known}, but the memory was used up. Set a --bound.`];
   if (stops.includes("interrupted"))
     return ["Undecided", `${known}, but a search ran out of time. To allow more, raise --max-states.`];

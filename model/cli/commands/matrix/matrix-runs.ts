@@ -5,7 +5,7 @@ import { calm, storeCrash } from "../../../../spec/crisis.ts";
 import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
-import { hasItsFault, hasPartOfItsFault } from "../../../catalogue/entry.ts";
+import { hasItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import { type Facts, isPartOf } from "../../../checker/decide/index.ts";
 import type { Progress } from "../../../checker/index.ts";
@@ -18,7 +18,7 @@ import type { Terminal } from "../../process/terminal.ts";
 import { noteProgress } from "../../process/watchdog.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
 import type { PageQuestion } from "../docs-fault.ts";
-import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
+import type { BrokenPromise } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
 import type { EntrySource } from "./matrix-source.ts";
 import {
@@ -145,10 +145,8 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
       report(
         found.map(([number, answer]) => {
           const entry = entries[number]!;
-          if (entry.missingFault === undefined) return { entry, answer };
           // A part of an earlier version has results even for a row that lacks its fault.
-          const { own, broken = own === undefined ? [] : listBrokenPromises(entry, own) } = answer;
-          return { entry, answer: leaveUnanswered(entry.missingFault, hasPartOfItsFault(entry) ? broken : []) };
+          return { entry, answer: leaveUnanswered(entry, answer) };
         }),
         seconds,
       ),

@@ -1,4 +1,4 @@
-import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, isSearched } from "../../../catalogue/entry.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { isFinished } from "../../../checker/decide/index.ts";
 import { type Exploration, judge } from "../../../checker/index.ts";
@@ -8,6 +8,7 @@ import type { ExitStatus } from "../../process/stage.ts";
 import { holdsWithinChosenBounds } from "../../report/left-out.ts";
 import type { Cell } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
+import type { Gathered } from "./matrix-runs.ts";
 
 /** Whether a claim that is made in the scenario is violated. */
 export function isViolated({ exploration, own }: CellResult): boolean {
@@ -23,23 +24,23 @@ export function statusOf(all: readonly CellResult[], count: number): ExitStatus 
 /**
  * The status for one protocol. A violation is certain, even if other cells are unfinished because it is too large.
  *
- * @param entries - the rows that were to be explored
- * @param refused - the cells of the rows whose searches have ended with an error
+ * @param rows - the rows that were to be explored
+ * @param refused - the cells of the rows without results
  */
 export function statusOfOne(
   all: readonly CellResult[],
-  entries: readonly Entry[],
+  rows: readonly Gathered[],
   refused: readonly Cell[],
 ): ExitStatus {
-  const isRequired = (entry: Entry): boolean => findWeight(entry, entries) === "everything";
+  const entries = rows.map(({ entry }) => entry);
   const violated = [...all.filter(isViolated), ...refused.filter(isBrokenPromise)];
   if (violated.some(({ entry }) => findWeight(entry, entries) !== "nothing")) return 1;
-  if (!entries.some(hasItsFault)) return 3;
-  if (refused.some(({ entry }) => isRequired(entry))) return 2;
-  return statusOf(
-    all.filter(({ entry }) => isRequired(entry)),
-    entries.filter(isRequired).length,
-  );
+  if (!entries.some(isSearched)) return 3;
+  const isRequired = ({ entry }: { readonly entry: Entry }): boolean => findWeight(entry, entries) === "everything";
+  if (refused.filter(isRequired).some(({ entry }) => hasItsFault(entry))) return 2;
+  const required = rows.filter(isRequired);
+  if (required.some(({ answer }) => answer.isRestOpen)) return 3;
+  return statusOf(all.filter(isRequired), required.filter(({ entry }) => hasItsFault(entry)).length);
 }
 
 /**

@@ -2,16 +2,18 @@
 
 import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
-import { changed, type Entry, hasPartOfItsFault, type MissingFault } from "../../../catalogue/entry.ts";
+import { changed, type Entry, hasItsFault, hasPartOfItsFault } from "../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../catalogue/missing-fault.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
 import { createFacts, type Facts, usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { type Decision, InputError, type Limits, type Progress } from "../../../checker/index.ts";
 import { decideClaims } from "../../../matrix/any-entry.ts";
+import { foundIn } from "../../../matrix/cell-result.ts";
 import { decideEntry } from "../../../matrix/findings.ts";
 import { memoryTaken } from "../../process/memory.ts";
 import { decideForPage, type PageAnswer, type PageQuestion } from "../docs-fault.ts";
 import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
+import { isUnfinished } from "./matrix-status.ts";
 
 /** What a part stores for one entry. */
 export interface RowAnswer extends PageAnswer {
@@ -19,6 +21,8 @@ export interface RowAnswer extends PageAnswer {
   readonly early?: BrokenPromise;
   /** Beside a refusal: the promises that are violated before the error, or under the faults that are left. */
   readonly broken?: readonly BrokenPromise[];
+  /** Beside a refusal: whether a promise lacks a verdict under the faults that are left. */
+  readonly isRestOpen?: boolean;
 }
 
 /** The answer for one entry, and what its searches have learned if other entries begin with that. */
@@ -39,13 +43,31 @@ export type Message =
   | { readonly broken: BrokenPromise }
   | Answered;
 
-/** What a row says if it lacks its fault. */
-export function leaveUnanswered(missing: MissingFault, broken: readonly BrokenPromise[]): RowAnswer {
-  return { refusal: `${describeMissingFault(missing)}.`, broken };
+/** A row that lacks its fault has no answer. Of the faults that are left, it keeps only what counts for the status. */
+export function leaveUnanswered(entry: Entry, answer: RowAnswer): RowAnswer {
+  if (entry.missingFault === undefined) return answer;
+  const refusal = `${describeMissingFault(entry.missingFault)}.`;
+  if (!hasPartOfItsFault(entry)) return { refusal, broken: [] };
+  const [rest] = foundIn([{ entry, answer }]);
+  const { own, broken = own === undefined ? [] : listBrokenPromises(entry, own) } = answer;
+  return { refusal, broken, isRestOpen: answer.isRestOpen ?? (rest === undefined || isUnfinished(rest)) };
 }
 
 /** Answers the question for one entry. Yields progress. */
 export function* answerQuestion(
+  entry: Entry,
+  task: Omit<Task, "index">,
+  signal: NonNullable<Limits["signal"]>,
+  onBroken: (broken: BrokenPromise) => void,
+): Generator<Progress, Answered> {
+  if (hasItsFault(entry)) return yield* searchRow(entry, task, signal, onBroken);
+  if (!hasPartOfItsFault(entry)) return { answer: leaveUnanswered(entry, {}) };
+  const { page: _, ...forStatus } = { ...task, recovery: false };
+  const { answer } = yield* searchRow(entry, forStatus, signal, () => undefined);
+  return { answer: leaveUnanswered(entry, answer) };
+}
+
+function* searchRow(
   entry: Entry,
   { known, ...question }: Omit<Task, "index">,
   signal: NonNullable<Limits["signal"]>,
@@ -53,10 +75,6 @@ export function* answerQuestion(
 ): Generator<Progress, Answered> {
   const limits = { signal, memory: memoryTaken };
   const limitsOfOne = { ...limits, maxStates: question.mostStates ?? usualStatesOfACell };
-  if (entry.missingFault !== undefined) {
-    const found = hasPartOfItsFault(entry) ? yield* decideSingly(entry, limitsOfOne) : [];
-    return { answer: leaveUnanswered(entry.missingFault, found) };
-  }
   const decide = question.page === undefined ? decideEntry : decideForPage;
   const facts = createFacts(known);
   const recorded = question.recorded?.get(entry.crisis!);

@@ -4,7 +4,7 @@ import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { isFurther, namedCrises } from "../../../../catalogue/crises.ts";
-import { changed, type Entry, hasItsFault, hasPartOfItsFault } from "../../../../catalogue/entry.ts";
+import { changed, type Entry, isSearched } from "../../../../catalogue/entry.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../../../../checker/index.ts";
 import { findField } from "../../../../checker/semantics/measures.ts";
 import { isBrokenPromise } from "../../../../matrix/marks.ts";
@@ -109,7 +109,6 @@ export function selectRows(
   entries: readonly Entry[],
 ): readonly Entry[] {
   const areNamed = call.options.some(([option]) => option === "crisis");
-  const isSearched = (entry: Entry): boolean => hasItsFault(entry) || hasPartOfItsFault(entry);
   return entries.filter(
     (entry) =>
       areNamed || !isFurther(entry) || !isSearched(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
