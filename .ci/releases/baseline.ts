@@ -69,4 +69,4 @@ for (const row of rows) {
 const megabytes = roundUp(measureSmallPackage() / 1e6);
 for (const page of [sizesPage, "README.md"]) rewrite(page, /(?<=installs )[\d.]+(?= MB)/, megabytes);
 rewrite(sizesPage, /(?<= MB in version )\S+(?=\. )/, version);
-rewrite(sizesPage, /(?<=measured for version )\S+(?=,)/, version);
+rewrite(sizesPage, /(?<=measured for version )\S+(?=\. )/, version);
