@@ -58,6 +58,13 @@ const exhibited = exhibits.filter(
   ({ name, place, claim }) => proofOfClaim(place.algorithm, claim) !== undefined && !outsideThePremises.includes(name),
 );
 
+test("The page on correctness counts these bugs", () => {
+  const page = readFileSync(join(packageRoot(), "docs/reference/correctness.md"), "utf8");
+  expect(page).toContain(
+    `${exhibited.length} of the museum's ${exhibited.length + outsideThePremises.length} such bugs`,
+  );
+});
+
 test.each(exhibited)("the museum's bug $name is found from generated states", { tags: "long" }, async (exhibit) => {
   const { link } = proofOfClaim(exhibit.place.algorithm, exhibit.claim)!;
   const { protocol } = await modelFrom(sourcesOf(exhibit).buggy, exhibit);
