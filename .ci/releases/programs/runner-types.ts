@@ -156,6 +156,23 @@ export const keepsIds: typeof createRunner = (given) => {
   return createRunner({ ...given, onLeader: ({ leader }) => log(leader === self ? leader + 1 : leader) });
 };
 
+export const sortsList: typeof createRunner = (given) =>
+  createRunner({
+    ...given,
+    cluster: { ...given.cluster, processes: given.cluster.processes.toSorted((a, b) => a - b) },
+  });
+
+export const replacesList: typeof createRunner = (given) =>
+  createRunner({ ...given, cluster: { ...given.cluster, processes: [1, 2, 3] } });
+
+export const addsSelf: typeof createRunner = ({ cluster: { self, processes, parameters = null }, ...rest }) =>
+  createRunner({ ...rest, cluster: { self, processes: [self, ...processes], parameters } });
+
+export const copyingBoot: typeof boot = (protocol, where, ...others) => boot(protocol, { ...where }, ...others);
+
+export const filteringFeed: typeof feed = (protocol, { self, processes }, state, given) =>
+  feed(protocol, { self, processes: processes.filter((process) => process !== 4) }, state, given);
+
 export const passingBoot: typeof boot = (...all) => boot(...all);
 export const passingFeed: typeof feed = (...all) => feed(...all);
 

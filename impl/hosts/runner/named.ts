@@ -10,12 +10,13 @@ export interface ClusterWith<V extends Vocabulary, Id> {
   /** The id of this process. It decides whether all ids are numbers or texts. */
   readonly self:
     | IdOf<Id>
-    | (Id extends never
-        ? {
+    // In the first branch, TypeScript would infer a narrowed `Id`, which no longer equals the `Id` of a wrapper.
+    | (Id extends unknown
+        ? IdOf<Id>
+        : {
             /** This branch is never taken, but TypeScript infers `Id` from it. For `"web-0"`, it gives `string`. */
             valueOf(): Id;
-          }
-        : IdOf<Id>);
+          });
   /** All processes, in the same order everywhere. */
   readonly processes: readonly IdOf<Id>[];
   /** The parameters of the algorithm, which name a process by its id. */
