@@ -191,6 +191,24 @@ describe("If the options remove only a part of the faults of a crisis", () => {
     expect(await compare(source, " --update")).toBe(0);
     expect(await compare(source)).toBe(0);
   });
+
+  test("an earlier table that has answers in the row still guards them", async () => {
+    const asked = "--crisis crash-and-return --restarts 0 --crashing 2,3 --expect guarding.json";
+    await run(`matrix ${saveLock({})} --crisis leader-crash --crashing 2,3 --expect guarding.json --update`);
+    // Version 0.5.0 has written the answers of the crash alone.
+    const earlier = {
+      ...JSON.parse(read("guarding.json")),
+      options: "--crashing 2,3 --crisis crash-and-return --restarts 0",
+    };
+    writeFileSync(
+      join(directory, "guarding.json"),
+      JSON.stringify(earlier).replaceAll("leader crash", "crash and return"),
+    );
+    const { status, out } = await run(`matrix ${saveLock({})} ${asked}`);
+    expect([status, out]).toEqual([0, expect.stringContaining("is compared only under the faults that are left")]);
+    const splitting = read(saveLock({})).replace("state.owner !== 0 && state.owner !== from", "false");
+    expect((await run(`matrix ${save(splitting)} ${asked}`)).status).toBe(1);
+  });
 });
 
 describe("If --crashing spares some processes under a leader crash", () => {
@@ -312,10 +330,16 @@ export default {
     }
   });
 
-  test("an expected table in which a leader crash stood for both still passes", async () => {
-    const line = `matrix ${saveLock({ claims: "oneLeadsForGood()" })} --crisis store-crash --expect lapsed.json`;
+  test.each([
+    ["oneLeadsForGood()", "(violated)"],
+    [
+      `kit.sometimes("a client is down", (w) => w.processes[1].status === "down", { under: [leaderCrash] })`,
+      "(not tested)",
+    ],
+  ])("an expected table in which a leader crash stood for both still passes: %s", async (claims, answer) => {
+    const line = `matrix ${saveLock({ claims })} --crisis store-crash --expect lapsed.json`;
     await run(`${line} --update`);
-    writeFileSync(join(directory, "lapsed.json"), read("lapsed.json").replace("(violated)", "violated"));
+    writeFileSync(join(directory, "lapsed.json"), read("lapsed.json").replace(answer, "violated"));
     const { status, out } = await run(`${line} --json`);
     expect([status, JSON.parse(out).differences]).toMatchObject([0, [{ change: "changed" }]]);
   });

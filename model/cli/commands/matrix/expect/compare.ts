@@ -61,6 +61,7 @@ function compareCells(before: ExpectedCell, now: PlainCell, isEarlier: boolean):
   // A claim has also gone from a row if its premises no longer cover that, or if it says nothing any more.
   if (isPromise(before) && !isPromise(now) && before.mayLapse !== true) return "worse";
   if (now.word === "not tested" && worstBefore < failingGrade) return "worse";
+  if (now.word === "not tested" && before.mayLapse === true && isPromise(before) && !isPromise(now)) return "changed";
   // Knowing more is not getting worse.
   const isConfirmed = before.word === "may loop" && (now.word === "loops" || now.word === "violated");
   const isFirstWalk = isEarlier && now.column === "claim" && before.word === "undecided" && now.word === "may loop";

@@ -4,7 +4,7 @@ import { isClaimed } from "../../../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
 import { isFurther } from "../../../../catalogue/crises.ts";
-import { type Entry, hasItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, hasPartOfItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../../catalogue/missing-fault.ts";
 import type { HeldWithin } from "../../../../checker/decide/index.ts";
 import { circumstances, type Scenario, withWitnesses } from "../../../../checker/index.ts";
@@ -52,9 +52,11 @@ const earlierNote =
  *
  * @throws InputError if that fails
  */
-export function openExpectation(file: TableFile, entries: readonly Entry[], isUpdate: boolean): Expectation {
+export function openExpectation(file: TableFile, asked: readonly Entry[], isUpdate: boolean): Expectation {
   if (isUpdate) checkReplaceable(file);
-  const table = isUpdate ? undefined : readTable(file, entries.filter(hasItsFault));
+  const table = isUpdate ? undefined : readTable(file, asked.filter(hasItsFault));
+  const partial = asked.filter((entry) => hasPartOfItsFault(entry) && hasAnswer(entry, table?.cells ?? []));
+  const entries = asked.map((entry) => (partial.includes(entry) ? { ...entry, missingFault: undefined } : entry));
   const compared = table === undefined ? entries : selectRows(file, table.cells, entries);
   const lacking = entries
     .filter((entry) => hasItsFault(entry) && !compared.includes(entry))
@@ -70,6 +72,10 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
   const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
   const notes = [
     ...(isEarlier ? [earlierNote] : []),
+    ...partial.map(
+      ({ crisis, missingFault }) =>
+        `The row ${crisis} is compared only under the faults that are left: ${describeMissingFault(missingFault!)}. --update removes its answers.`,
+    ),
     ...unanswered.map(
       ({ crisis, missingFault }) =>
         `The row ${crisis} has no answer, so only a broken promise in it can count: ${describeMissingFault(missingFault!)}.`,
@@ -120,6 +126,11 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       };
     },
   };
+}
+
+/** Up to version 0.5.0, a row with only a part of its faults had answers. Such a table still guards them. */
+function hasAnswer({ crisis }: Entry, cells: readonly PlainCell[]): boolean {
+  return cells.some((cell) => cell.crisis === crisis && cell.column === "leaders" && cell.word !== "not tested");
 }
 
 /** Up to version 0.5.0, premises did not tell the crash of the store from that of another process. */
