@@ -54,7 +54,7 @@ function writeOpening(algorithm: string, protocol: string): string {
 //
 // The types and helpers come first, then the reducer (\`export const ${protocol}\`), and then its model.
 // The model is the default export. To run it, give it to \`createElector\` as \`algorithm\`.
-// The claims are imported, so they keep their meaning if you change a helper. Do not rename fields: claims read them.`;
+// The claims are imported, so they keep their meaning if you change a helper. Keep the names of fields and roles.`;
 }
 
 /** If two files declare one name, the one nearer to the reducer keeps it. The other adds its file, as in `stepOfRaft`. */

@@ -46,12 +46,12 @@ export async function loadModel(path: string, directory: string, isTracked = fal
   const exports = exportsOf(await imported(file, path));
   const model = modelIn(exports, path);
   // Imported here because it needs all built-in algorithms.
-  const { guardImportedClaims } = await import("./missing-fields.ts");
+  const { guardImportedClaims, listLostSwitches } = await import("./imported-claims.ts");
   const guarded = noted(model, guardImportedClaims(model));
   return {
     model: isTracked ? await addTracker(guarded, file, directory) : guarded,
     file,
-    unused: listUnusedExports(exports, model, path),
+    unused: [...listUnusedExports(exports, model, path), ...listLostSwitches(model)],
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
   };
@@ -81,7 +81,7 @@ export interface Loaded {
   readonly exported: { readonly model: "default" } | { readonly protocol: "default" | "protocol" };
   /** The parts of the model that are exported under their own names, if only the protocol is exported. */
   readonly parts: readonly string[];
-  /** A sentence for each export that looks like a part of the model, and is none. */
+  /** A sentence for each export that looks like a part of the model and is none, and for each switch that a copy has lost. */
   readonly unused: readonly string[];
   /** The export `proof`, unchecked. */
   readonly proof?: unknown;

@@ -1,5 +1,5 @@
 /**
- * Which fields the states, disks, messages and requests of a protocol have, as walks through its elections show them.
+ * Which fields and texts the states, disks, messages and requests of a protocol have, as walks through its elections show them.
  *
  * An object is known by its *path*, such as `state.log`. Each type of message has its own path, such as `message(Vote)`.
  * The items of a list share one, and so do the values under the numbers of processes.
@@ -12,11 +12,20 @@ import { walkThroughElections } from "../../tracker/walk.ts";
 /** An object of plain data. */
 export type Fields = Readonly<Record<string, unknown>>;
 
+/** A text in a field, such as `"leader"` in `state.role`, and an object that has it. */
+export interface FoundText {
+  readonly place: string;
+  readonly text: string;
+  readonly example: Fields;
+}
+
 export class Shapes {
   /** That of the protocol. */
   readonly name: string;
   /** By path: one object for each combination of keys and texts. */
   readonly #examples = new Map<string, Map<string, Fields>>();
+  /** By place and text. */
+  readonly #texts = new Map<string, FoundText>();
 
   constructor(model: Model) {
     this.name = model.protocol.name;
@@ -51,6 +60,11 @@ export class Shapes {
     return Object.keys(first).filter((key) => !isNumber(key) && others.every((other) => key in other));
   }
 
+  /** The texts that another protocol never has in the same place. */
+  listTextsNotIn(other: Shapes): readonly FoundText[] {
+    return [...this.#texts].flatMap(([key, found]) => (other.#texts.has(key) ? [] : [found]));
+  }
+
   #listAt(path: string): readonly Fields[] {
     return [...(this.#examples.get(path)?.values() ?? [])];
   }
@@ -74,6 +88,10 @@ export class Shapes {
   #add(value: unknown, at: string): void {
     copyObjects(value, at, (object, path) => {
       this.#keep(object, path);
+      for (const [field, text] of listTexts(object)) {
+        const place = nameField(path, field);
+        this.#texts.set(JSON.stringify([place, text]), { place, text, example: object });
+      }
       // A message of a copy that has renamed `type` has no type in its path.
       if (path.endsWith(")")) this.#keep({ type: object["type"] }, at);
     });
@@ -105,8 +123,13 @@ export function copyObjects(value: unknown, at: string, visit: (object: Fields, 
   return copy;
 }
 
-function listTexts(object: Fields): readonly (readonly [key: string, text: unknown])[] {
-  return Object.entries(object).filter(([, value]) => typeof value === "string");
+/** The place of a field. The types of all messages share one, and so do those of all requests. */
+export function nameField(path: string, field: string): string {
+  return `${field === "type" ? path.replace(/\(.*\)$/, "") : path}.${field}`;
+}
+
+function listTexts(object: Fields): readonly (readonly [key: string, text: string])[] {
+  return Object.entries(object).filter((entry): entry is [string, string] => typeof entry[1] === "string");
 }
 
 function isNumber(key: string): boolean {

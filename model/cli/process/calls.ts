@@ -58,11 +58,11 @@ const ofValues: Functions = {
   period: ["size"],
 };
 
-/** Replaces the arguments of a call. */
-type Prepare = (given: readonly unknown[]) => readonly unknown[];
+/** Makes a call, perhaps with other arguments than the given ones, and returns its result. */
+export type Caller = (call: (given: readonly unknown[]) => unknown, given: readonly unknown[]) => unknown;
 
 /**
- * Says what the predicates of a claim, or `next` of a history variable, get in place of their arguments.
+ * Says how the predicates of a claim, or `next` of a history variable, are called.
  *
  * @param reader - the part, for messages
  * @param noted - gives the model whose calls are recorded, once it is complete
@@ -71,7 +71,7 @@ export type Guard = (
   part: Claim | NonNullable<Claim["history"]>,
   reader: string,
   noted: () => Model,
-) => Prepare | undefined;
+) => Caller | undefined;
 
 /**
  * Returns the same model with functions that record their calls here.
@@ -88,12 +88,13 @@ export function noted(model: Model, guard?: Guard): Model {
     const known = wrapped.get(of);
     if (known?.[0] === original) return known[1];
     const readsViews = names.includes("world") || names.includes("after");
-    const prepare = readsViews ? guard?.(owner as Claim, of, () => whole) : undefined;
+    const caller = readsViews ? guard?.(owner as Claim, of, () => whole) : undefined;
+    const call = (given: readonly unknown[]): unknown => Reflect.apply(original, owner, given);
     const wrapper = (...given: unknown[]): unknown => {
       const before = underWay;
       underWay = { of, names, given };
       try {
-        return Reflect.apply(original, owner, prepare === undefined ? given : prepare(given));
+        return caller === undefined ? call(given) : caller(call, given);
       } finally {
         underWay = before;
       }

@@ -11,7 +11,7 @@ import { calmScenario, explore } from "../../checker/index.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
 import { noted } from "../process/calls.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
-import { guardImportedClaims } from "./missing-fields.ts";
+import { guardImportedClaims, listLostSwitches } from "./imported-claims.ts";
 import { copyObjects, type Fields } from "./shapes.ts";
 
 type Change = (object: Record<string, unknown>) => void;
@@ -46,6 +46,14 @@ function rename(algorithm: string, field: string): Model {
       delete object[from];
     };
   return reshape(algorithm, move(field, "renamed"), move("renamed", field));
+}
+
+function replaceText(algorithm: string, field: string, text: string): Model {
+  const replace =
+    (from: string, to: string): Change =>
+    (object) =>
+      void (object[field] === from && (object[field] = to));
+  return reshape(algorithm, replace(text, "other"), replace("other", text));
 }
 
 function search(model: Model, claims: readonly Claim[] = model.claims): unknown {
@@ -113,6 +121,38 @@ describe("a copy of Raft keeps its verdicts", { tags: ["long"] }, () => {
     const restore: Change = (object) => void ("log" in object && (object["votedFor"] ??= null));
     expect(() => search(reshape("raft", drop, restore))).not.toThrow();
   });
+});
+
+function expectRefusalOfText(model: Model, text: string, place: string): void {
+  const message = expect.stringContaining(`looks for “${text}” in ${place}, and mine has “other” in its place`);
+  expect(() => search(model)).toThrow(expect.objectContaining({ code: "claim-field", message }));
+}
+
+test("a copy is refused if a claim would miss a message of a renamed type", { tags: "long" }, () => {
+  expectRefusalOfText(replaceText("token-ring", "type", "token"), "token", "message.type");
+});
+
+test("a renamed role does not hide a bug", { tags: "long" }, () => {
+  const forget = ({ protocol, ...rest }: Model): Model => ({
+    ...rest,
+    claims: rest.claims.filter(({ name }) => name === "grants are numbered upwards"),
+    protocol: { ...protocol, init: (cluster) => protocol.init(cluster) },
+  });
+  expect(search(forget(rename("lease", "absent")))).toContainEqual(["grants are numbered upwards", "violated"]);
+  expectRefusalOfText(forget(replaceText("lease", "role", "grantor")), "grantor", "state.role");
+});
+
+test("a copy keeps its verdicts if no answer depends on the text that it has replaced", { tags: "long" }, () => {
+  expect(search(replaceText("raft", "type", "RequestVote"))).toEqual(search(rename("raft", "absent")));
+  expect(search(replaceText("lease", "role", "waiting"))).toEqual(search(rename("lease", "absent")));
+});
+
+test("a copy is warned of a switch that it has removed, but not of one that it has turned off", () => {
+  const { model } = registry["token-ring"]!;
+  const warn = (parameters: object): readonly string[] => listLostSwitches({ ...model, parameters });
+  expect(warn({ skip: true, regenerate: true })).toEqual([expect.stringContaining("“generations” of token-ring")]);
+  expect(warn({ generations: false, skip: true, regenerate: true })).toEqual([]);
+  expect(Object.values(registry).flatMap((builtIn) => listLostSwitches(builtIn.model))).toEqual([]);
 });
 
 test("claims for any protocol do not make a model a copy", () => {
