@@ -98,6 +98,7 @@ export function gatherSubject(
       epoch: hasEpochs ? "term" : undefined,
     },
     cast: describeCast(protocol.model),
+    hasRequests: protocol.model.requests !== undefined,
     leftOut: leftOut.map((sentence) => escapeAroundCode(sentence, quotedCode)),
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")

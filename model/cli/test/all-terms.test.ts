@@ -155,6 +155,13 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
     expect(out).toContain("With up to 3 requests, your code only compares");
     expect(out).not.toMatch(/without requests|size of a term/i);
   });
+
+  test("leaves a page to say that only some requests were tried", async () => {
+    const pages = join(directory, "few");
+    await run("docs", saveElection("idle", "voter"), "--crisis", "partition", "--out", pages);
+    const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+    expect(page).toContain("So can more *requests* from clients or operators than [were tried]");
+  });
 });
 
 test("a page says that it has left out the requests of a model", { tags: "long" }, async () => {

@@ -80,7 +80,7 @@ export function summarizeCommonFaults(
   const list = writeList(items);
   const introduction = [
     `The model checker found this for a new cluster of ${cluster}. More or longer faults can do more harm.`,
-    ...(lacksAll ? [describeMissingRequests(subject)] : []),
+    ...(lacksAll ? [describeMissingRequests(subject)] : describeFewRequests(subject)),
     ...explainTerms(list, subject),
   ];
   return [introduction.join(" "), list];
@@ -104,6 +104,11 @@ function describeMissingRequests({ explored, glossary }: Subject): string {
   if (others.length === 0) return sentence;
   const place = others.some(({ isFault }) => isFault) ? "results" : "further-scenarios";
   return `${sentence} [Other scenarios](#${place}) have some.`;
+}
+
+/** Markdown: that the lines stand for a limited number of requests, if the model has any. */
+function describeFewRequests({ hasRequests }: Subject): readonly string[] {
+  return hasRequests ? ["So can more *requests* from clients or operators than [were tried](#what-was-explored)."] : [];
 }
 
 /** @param lacks - for each good result of a line, whether it lacks requests */

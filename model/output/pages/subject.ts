@@ -181,6 +181,8 @@ export interface Subject {
   readonly election?: Election | undefined;
   /** What its processes are, if not all of them are candidates, such as “one of which is the store”. */
   readonly cast?: string | undefined;
+  /** Whether its model declares requests. */
+  readonly hasRequests?: boolean;
   /** The address of the manual's glossary, if the page can link to it. */
   readonly glossary?: string;
   /** Markdown: the paragraphs on what the searches left out. */
