@@ -88,7 +88,7 @@ test("A name stands for the same value in every entry", async () => {
 const sizesPage = contents.get("docs/reference/sizes.md")!;
 
 test("Names and sizes were recorded for this version: if not, `npx tsx .ci/releases/baseline.ts`", () => {
-  expect(sizesPage).toContain(`measured for version ${version},`);
+  expect(sizesPage).toContain(`measured for version ${version}.`);
 });
 
 /** The most bytes of each entry, minified and compressed: 1.5 times its size in the last release. */

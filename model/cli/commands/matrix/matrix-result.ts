@@ -12,9 +12,9 @@ import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.
 import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { checkOneRow, listSearchesOfRow } from "./matrix-notes.ts";
-import { isUnfinished } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
+import { isUnfinished } from "./unfinished.ts";
 
 /** The end of a run without `--expect`. */
 export interface Outcome {

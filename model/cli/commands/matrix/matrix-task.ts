@@ -13,7 +13,7 @@ import { decideEntry } from "../../../matrix/findings.ts";
 import { memoryTaken } from "../../process/memory.ts";
 import { decideForPage, type PageAnswer, type PageQuestion } from "../docs-fault.ts";
 import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
-import { isUnfinished } from "./matrix-status.ts";
+import { isUnfinished } from "./unfinished.ts";
 
 /** What a part stores for one entry. */
 export interface RowAnswer extends PageAnswer {

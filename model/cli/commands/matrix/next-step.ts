@@ -18,8 +18,8 @@ import { type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
 import { isAlarming, isGrave, type Outcome } from "./matrix-result.ts";
-import { isUnfinished } from "./matrix-status.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
+import { isUnfinished } from "./unfinished.ts";
 
 /**
  * The run of the first failure that lies within the premises, or in which a user's protocol is stuck or has two leaders.
