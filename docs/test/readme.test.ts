@@ -42,6 +42,16 @@ test("The comparison with Spin is the one that the bench recorded", () => {
   expect([machine, spin[0]!.processor].filter((fact) => !method.includes(fact!))).toEqual([]);
 });
 
+test("The figures for the matrix of a user's protocol are those that the bench recorded", () => {
+  const matrices = readRecord().commands.filter(({ cells }) => cells !== undefined);
+  const seconds = matrices.map(({ cpuSeconds }) => Math.round(cpuSeconds));
+  const sum = (count: "definite" | "all"): number => matrices.reduce((total, { cells }) => total + cells![count], 0);
+  expect(readme).toContain(
+    `For ${matrices.length} sample elections it took ${Math.min(...seconds)} to ${Math.max(...seconds)} seconds`,
+  );
+  expect(readme).toContain(`${sum("definite")} of their ${sum("all")} cells`);
+});
+
 test("The invariant, its line, the change and the story are those of Raft's page", () => {
   const page = read("../invariants/raft.md");
   const section = /^## Read why it holds$(.*?)^## /ms.exec(readme)![1]!;

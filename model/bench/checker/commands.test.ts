@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { recorded } from "../../cli/test/fixtures/recorder.ts";
-import { countDefiniteCells, readVerdicts } from "./commands.ts";
+import { countCells, readVerdicts } from "./commands.ts";
 
 test.each([
   ["bully --claim at-most-one-leads", "holds"],
@@ -17,9 +17,10 @@ test.each([
 test("The bench counts the cells of a matrix that have a verdict without a bound", { tags: "long" }, async () => {
   const file = `${import.meta.dirname}/undeclared/votes.ts`;
   const { out } = await recorded(["matrix", file, "--crisis", "calm", "--json"]);
-  expect(countDefiniteCells(out)).toBe(3);
+  expect(countCells(out)).toEqual({ definite: 3, all: 3 });
   for (const answer of ["recovers ≤", "undecided"])
-    expect(countDefiniteCells(out.replace('"answer": "recovers"', `"answer": "${answer}"`))).toBe(2);
+    expect(countCells(out.replace('"answer": "recovers"', `"answer": "${answer}"`))).toEqual({ definite: 2, all: 3 });
+  expect(countCells(out.replace('"answer": "holds"', '"answer": "not tested"'))).toEqual({ definite: 2, all: 2 });
 });
 
 test("It shows verdicts that differ, and refuses a report without one", () => {

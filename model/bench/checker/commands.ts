@@ -20,7 +20,7 @@ export interface MeasuredCommand {
   readonly endsAtViolation?: boolean;
   /** A command that writes its file. Both then run in a temporary folder. */
   readonly preparation?: string;
-  /** Whether it prints a matrix as JSON, whose definite cells are counted. */
+  /** Whether it is a matrix whose definite cells are counted. It then runs with `--json`. */
   readonly countsCells?: boolean;
 }
 
@@ -35,8 +35,14 @@ export interface CommandTime {
   readonly wallSeconds: number;
   /** The peak memory. */
   readonly megabytes?: number;
-  /** Of a matrix: the cells that are decided without a bound. */
-  readonly definiteCells?: number;
+  /** Of a matrix that a user would run. */
+  readonly cells?: CellCount;
+}
+
+/** How many cells of a matrix have a verdict without a bound, and how many it has in all. */
+export interface CellCount {
+  readonly definite: number;
+  readonly all: number;
 }
 
 /** One run of a command. */
@@ -71,7 +77,7 @@ export const inAllTerms: readonly MeasuredCommand[] = ["crash-and-return", "part
     })),
 );
 
-/** Elections as users write them, with and without declarations. No search has a plan for them. */
+/** Elections as users write them, each with what it declares. No search has a plan for them. */
 export const ownMatrices: readonly MeasuredCommand[] = [
   ["prevote-transfer", "bounds, epochs and requests"],
   ["stale-log", "bounds and epochs"],
@@ -83,8 +89,9 @@ export const ownMatrices: readonly MeasuredCommand[] = [
   ["priority-incarnation", "nothing"],
 ].map(([name, declared]) => ({
   name: `npx interregnum matrix ./dist/model/bench/checker/elections/${name}.js`,
-  words: `a user's election that declares ${declared}`,
+  words: declared!,
   isLong: true,
+  countsCells: true,
 }));
 
 const undeclared = (name: string): string => `./dist/model/bench/checker/undeclared/${name}.js`;
@@ -100,8 +107,8 @@ export const trackedMatrices: readonly (MeasuredCommand & { readonly mostSeconds
   votes: 32,
   lease: 49,
 }).map(([name, mostSeconds]) => ({
-  name: `npx interregnum matrix ${undeclared(name)} --json`,
-  words: "a correct election that declares nothing",
+  name: `npx interregnum matrix ${undeclared(name)}`,
+  words: "nothing",
   isLong: true,
   countsCells: true,
   mostSeconds,
@@ -153,8 +160,9 @@ export function timed(command: MeasuredCommand, runs: number): CommandTime {
     const all = Array.from({ length: runs }, () => runUntilViolation(name));
     return { name, words: words!, runs, ...all.toSorted((a, b) => a.cpuSeconds - b.cpuSeconds)[runs >> 1]! };
   }
+  const line = countsCells ? `${name} --json` : name;
   const all = Array.from({ length: isLong ? 1 : runs }, () =>
-    preparation === undefined ? runCommand(name) : runPrepared(name, preparation),
+    preparation === undefined ? runCommand(line) : runPrepared(line, preparation),
   );
   const [cpuSeconds, wallSeconds, megabytes] = (["cpuSeconds", "wallSeconds", "megabytes"] as const).map((figure) =>
     findMedian(all.map((run) => run[figure])),
@@ -166,16 +174,17 @@ export function timed(command: MeasuredCommand, runs: number): CommandTime {
     cpuSeconds,
     wallSeconds,
     megabytes,
-    ...(countsCells && { definiteCells: countDefiniteCells(all[0]!.output) }),
+    ...(countsCells && { cells: countCells(all[0]!.output) }),
   };
 }
 
-/** The cells in the output of `matrix --json` that have a verdict without a bound. */
-export function countDefiniteCells(output: string): number {
+/** Counts the cells in the output of `matrix --json`. A question that its row does not put to the test is left out. */
+export function countCells(output: string): CellCount {
   const { rows } = JSON.parse(output) as { rows: { cells: { table?: readonly CellRecord[] }[] }[] };
   const cells = rows.flatMap((row) => row.cells).flatMap(({ table = [] }) => table);
   const marks = cells.flatMap(({ answer, column }) => parseMark(answer, column) ?? []);
-  return marks.filter((mark) => !mark.isWithinBounds && !isOpen(mark)).length;
+  const tested = marks.filter(({ word }) => word !== "not tested");
+  return { definite: tested.filter((mark) => !mark.isWithinBounds && !isOpen(mark)).length, all: tested.length };
 }
 
 function runPrepared(name: string, preparation: string): CommandRun {

@@ -47,7 +47,7 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
       ({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 5],
     ),
     ...trackedMatrices.flatMap(({ name, mostSeconds }): readonly Goal[] => [
-      [`\`${name}\`: cells without a bound`, named(commands, name)?.definiteCells, "at least", 45],
+      [`\`${name}\`: cells without a bound`, named(commands, name)?.cells?.definite, "at least", 45],
       [`\`${name}\`: processor s`, seconds(name), "at most", mostSeconds],
     ]),
     ["`check raft`: processor s", seconds("npx interregnum check raft"), "at most", 5.2],

@@ -10,8 +10,6 @@ export const shownCommands: readonly string[] = [
   "npx interregnum",
   "npx interregnum --nodes 4",
   "npx interregnum --nodes 5",
-  "npx interregnum matrix ./dist/model/bench/checker/elections/prevote-transfer.js",
-  "npx interregnum matrix ./dist/model/bench/checker/elections/priority-incarnation.js",
   "npx interregnum --all",
 ];
 
@@ -34,6 +32,11 @@ export function speedPage({ machine, rows, spin, commands }: BenchRecord): strin
     range.map(round).join(" to "),
   ]);
   const spinCommands = spin.map(({ name }) => twins.find((twin) => twin.name === name)!.command);
+  const matrixRows = commands.flatMap(({ name, words, cpuSeconds, megabytes, cells }) => {
+    if (cells === undefined) return [];
+    const file = `\`${/checker\/(\S+)\.js/.exec(name)![1]}.ts\``;
+    return [[file, words, `${cells.definite} of ${cells.all}`, round(cpuSeconds), group(megabytes!)]];
+  });
   const modelRows = rows.filter(({ name }) => /term 2|diagrams/.test(name)).map(cellsOf);
   return `---
 title: Speed
@@ -64,6 +67,14 @@ The verifier is compiled with \`${compilerOptions.join(" ")}\`, and searches dep
 \`\`\`text
 ${spinCommands.join("\n")}
 \`\`\`
+
+## The whole matrix of your own protocol
+
+The comparison with Spin has one question for each model. \`npx interregnum matrix FILE\` asks about leaders, recovery and your claims under every fault, so it takes much longer. These elections from \`model/bench/checker\` are written as a user would write them. Each ran once, with no option for its search.
+
+A cell is *definite* if it has a yes or a no that rests on no bound. The others hold only within bounds, or are open. Cells that say *not tested* are not counted.
+
+${writeTable(["election", "what it declares", "definite cells:", "time:", "peak MB:"], matrixRows)}
 
 ## Models
 
