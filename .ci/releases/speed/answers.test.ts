@@ -16,6 +16,13 @@ function recovering(word: string, isWithinBounds = false): Result {
   return { rows: [{ cells: [{ crisis: "calm", verdicts: [], answers: { recovery: { word, isWithinBounds } } }] }] };
 }
 
+/** A row whose searches with requests have ended for `explored` of them. */
+function requested(explored: number, verdict: string, bounds = {}): Result {
+  const row = { crisis: "calm", verdicts: [], answers: {}, requests: { explored, tried: 3 } };
+  const table = [{ column: "claim", claim: "safe", bounds }];
+  return { rows: [{ cells: [{ ...row, own: [{ claim: "safe", verdict }], table }] }] };
+}
+
 test.each<[string, Result, Result, readonly boolean[]]>([
   ["the same verdict", checked("holds"), checked("holds"), []],
   ["a first verdict", checked("undecided"), checked("holds within bounds"), [false]],
@@ -27,6 +34,10 @@ test.each<[string, Result, Result, readonly boolean[]]>([
   ["a lost verdict within a bound that cuts the faults short", bounded(9), checked("undecided"), [false]],
   ["a lost violation within such a bound", bounded(9, "violated"), checked("undecided"), [true]],
   ["a bound that now cuts the faults short", bounded(10), bounded(9), [true]],
+  ["a new ≤ for requests that were never decided", requested(0, "holds"), requested(0, "holds within bounds"), []],
+  ["a new bound without requests", requested(0, "holds"), requested(0, "holds within bounds", { term: 2 }), [true]],
+  ["a request that is no longer decided", requested(1, "holds"), requested(0, "holds within bounds"), [true]],
+  ["a request that is now decided", requested(0, "holds"), requested(1, "holds"), [false]],
   ["a worse failure", recovering("loops"), recovering("stuck"), [false]],
   ["a recovery that now needs bounds", recovering("recovers"), recovering("recovers", true), [true]],
 ])("The comparison says whether %s is weaker", (_, released, today, expected) => {

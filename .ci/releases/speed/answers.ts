@@ -9,6 +9,8 @@ interface Cell {
   readonly verdicts: Verdicts;
   readonly own?: Verdicts;
   readonly answers: { readonly recovery?: { readonly word: string; readonly isWithinBounds: boolean } | null };
+  readonly requests?: { readonly explored: number; readonly tried: number };
+  readonly table?: readonly { readonly column: string; readonly claim?: string; readonly bounds: Scenario["bounds"] }[];
 }
 
 export type Result =
@@ -29,10 +31,14 @@ export type HasRoom = (scenario: Scenario) => boolean;
 /** Up to 0.5.0, the checker could choose such a bound. That answer is wrong, since the fault was not really tried. */
 const cutShort = "holds within a bound that cuts the faults short";
 
+/** Up to 0.5.0, such a cell said *holds*. Today it has the sign ≤ and names no bound, although the search is the same. */
+const withoutRequests = "holds without requests";
+
 /** What a further search or a correction can make of an answer that is decided. */
 const refinements: Readonly<Record<string, readonly string[]>> = {
-  [cutShort]: ["undecided", "holds within bounds", "holds", "violated"],
-  "holds within bounds": ["holds", "violated"],
+  [cutShort]: ["undecided", "holds within bounds", withoutRequests, "holds", "violated"],
+  "holds within bounds": [withoutRequests, "holds", "violated"],
+  [withoutRequests]: ["holds", "violated"],
   "recovers within bounds": ["recovers", "loops", "refused", "stuck"],
   loops: ["refused", "stuck"],
   refused: ["stuck"],
@@ -73,13 +79,26 @@ function listAnswers(result: Result, hasRoom: HasRoom, longer: readonly string[]
 }
 
 function listAnswersOfCell(cell: Cell, hasRoom: HasRoom): readonly Answer[] {
-  const { crisis, own = [], answers } = cell;
+  const { crisis, answers } = cell;
+  const verdicts = markWithoutRequests(cell.verdicts, cell, "leaders");
+  const own = markWithoutRequests(cell.own ?? [], cell, "claim");
   const { word = "undecided", isWithinBounds = false } = answers.recovery ?? {};
   return [
-    ...listVerdicts(`${crisis}, `, cell, hasRoom),
+    ...listVerdicts(`${crisis}, `, { ...cell, verdicts }, hasRoom),
     ...listVerdicts(`${crisis}, its claim `, { ...cell, verdicts: own }, hasRoom),
     [`${crisis}, recovery`, word === "recovers" && isWithinBounds ? "recovers within bounds" : word],
   ];
+}
+
+/** Names the verdicts that rest on no bound, in a row where no search with a request has ended. */
+function markWithoutRequests(verdicts: Verdicts, { requests, table = [] }: Cell, column: string): Verdicts {
+  if (requests?.explored !== 0 || requests.tried === 0) return verdicts;
+  return verdicts.map((one) => {
+    const shown = table.find((record) => record.column === column && (record.claim ?? one.claim) === one.claim);
+    const namesNoBound = shown !== undefined && Object.keys(shown.bounds).length === 0;
+    const isWhole = one.verdict === "holds" || (one.verdict === "holds within bounds" && namesNoBound);
+    return isWhole ? { ...one, verdict: withoutRequests } : one;
+  });
 }
 
 /** A verdict has `bounds` only if the checker has chosen them. */
