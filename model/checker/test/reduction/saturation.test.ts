@@ -140,8 +140,9 @@ test("no claim holds that a naive exploration with the real epochs violates", {
         expect(verdict).not.toBe("holds");
       }
     }),
-    { numRuns: Math.ceil(runs / 12) },
+    { numRuns: Math.ceil(runs / 4) },
   );
+  // Without both answers, the comparison could not fail.
   expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(Math.floor(runs / 25));
 });
 
