@@ -93,7 +93,7 @@ for (const release of listReleasesFrom("0.5.0")) {
       runners.pass(60);
       counts.push(runners.leaders.length);
     }
-    // Once two runners compare their lists, only the last one of the release can lead.
-    assert.deepEqual(counts.slice(1), [1, 0]);
+    // Once two runners compare their lists, only one that compares none can lead. Those of 0.5.0 do not.
+    assert.deepEqual(counts.slice(1), [release === "0.5.0" ? 1 : 0, 0]);
   });
 }

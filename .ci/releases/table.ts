@@ -10,6 +10,7 @@ export const releases = {
   "0.3.0": "a677b47d85dfc37e465d2896be4b6f3bb002bc94",
   "0.4.0": "d1c208791ff1e5bcb24d8ee628f03cf077f2547d",
   "0.5.0": "21ff007181958073b57e257c233c3f7574b28fae",
+  "0.6.0": "289a32677ddb609d6c7f18296474c8d615844436",
 } as const;
 
 export type Release = keyof typeof releases;
