@@ -23,6 +23,10 @@ function requested(explored: number, verdict: string, bounds = {}): Result {
   return { rows: [{ cells: [{ ...row, own: [{ claim: "safe", verdict }], table }] }] };
 }
 
+function withinTerms(explored: number): Result {
+  return requested(explored, "holds within bounds", { term: 2 });
+}
+
 test.each<[string, Result, Result, readonly boolean[]]>([
   ["the same verdict", checked("holds"), checked("holds"), []],
   ["a first verdict", checked("undecided"), checked("holds within bounds"), [false]],
@@ -38,6 +42,10 @@ test.each<[string, Result, Result, readonly boolean[]]>([
   ["a new bound without requests", requested(0, "holds"), requested(0, "holds within bounds", { term: 2 }), [true]],
   ["a request that is no longer decided", requested(1, "holds"), requested(0, "holds within bounds"), [true]],
   ["a request that is now decided", requested(0, "holds"), requested(1, "holds"), [false]],
+  ["a request that is lost with a bound", withinTerms(1), requested(0, "holds within bounds"), [true]],
+  ["a request that is lost within the same bound", withinTerms(1), withinTerms(0), [true]],
+  ["a request that is now decided within the same bound", withinTerms(0), withinTerms(1), [false]],
+  ["a bound that is gone without requests", withinTerms(0), requested(0, "holds within bounds"), [false]],
   ["a worse failure", recovering("loops"), recovering("stuck"), [false]],
   ["a recovery that now needs bounds", recovering("recovers"), recovering("recovers", true), [true]],
 ])("The comparison says whether %s is weaker", (_, released, today, expected) => {

@@ -34,10 +34,13 @@ const cutShort = "holds within a bound that cuts the faults short";
 /** Up to 0.5.0, such a cell said *holds*. Today it has the sign ≤ and names no bound, although the search is the same. */
 const withoutRequests = "holds without requests";
 
+const boundedWithoutRequests = "holds within bounds and without requests";
+
 /** What a further search or a correction can make of an answer that is decided. */
 const refinements: Readonly<Record<string, readonly string[]>> = {
-  [cutShort]: ["undecided", "holds within bounds", withoutRequests, "holds", "violated"],
-  "holds within bounds": [withoutRequests, "holds", "violated"],
+  [cutShort]: ["undecided", boundedWithoutRequests, "holds within bounds", withoutRequests, "holds", "violated"],
+  [boundedWithoutRequests]: ["holds within bounds", withoutRequests, "holds", "violated"],
+  "holds within bounds": ["holds", "violated"],
   [withoutRequests]: ["holds", "violated"],
   "recovers within bounds": ["recovers", "loops", "refused", "stuck"],
   loops: ["refused", "stuck"],
@@ -90,14 +93,15 @@ function listAnswersOfCell(cell: Cell, hasRoom: HasRoom): readonly Answer[] {
   ];
 }
 
-/** Names the verdicts that rest on no bound, in a row where no search with a request has ended. */
+/** Renames the good verdicts of a row in which no search with a request has ended. */
 function markWithoutRequests(verdicts: Verdicts, { requests, table = [] }: Cell, column: string): Verdicts {
   if (requests?.explored !== 0 || requests.tried === 0) return verdicts;
   return verdicts.map((one) => {
+    if (one.verdict === "holds") return { ...one, verdict: withoutRequests };
+    if (one.verdict !== "holds within bounds") return one;
     const shown = table.find((record) => record.column === column && (record.claim ?? one.claim) === one.claim);
     const namesNoBound = shown !== undefined && Object.keys(shown.bounds).length === 0;
-    const isWhole = one.verdict === "holds" || (one.verdict === "holds within bounds" && namesNoBound);
-    return isWhole ? { ...one, verdict: withoutRequests } : one;
+    return { ...one, verdict: namesNoBound ? withoutRequests : boundedWithoutRequests };
   });
 }
 
@@ -108,7 +112,8 @@ function listVerdicts(
   hasRoom: HasRoom,
 ): readonly Answer[] {
   return verdicts.map(({ claim, verdict, bounds }) => {
-    const isChosen = verdict === "holds within bounds" && bounds?.["inflight"] !== undefined;
+    const isBounded = verdict === "holds within bounds" || verdict === boundedWithoutRequests;
+    const isChosen = isBounded && bounds?.["inflight"] !== undefined;
     const isCutShort = isChosen && !hasRoom({ ...scenario!, bounds: { ...scenario!.bounds, ...bounds } });
     return [`${where}“${claim}”`, isCutShort ? cutShort : verdict];
   });
