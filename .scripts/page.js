@@ -37,7 +37,6 @@ const script = {
   target: "es2022",
   charset: "utf8",
   legalComments: "none",
-  alias: { "node:util": "./node-util.ts" },
 };
 
 /** Leaves the proofs out. The page only computes the matrix for a user's own protocol, which none of them covers. */

@@ -70,6 +70,29 @@ export function dropUndefined<T>(value: T, clean: WeakSet<object> = new WeakSet(
   return result as T;
 }
 
+/** JSON with sorted keys, so that equal data has the same text. Stored checksums depend on these bytes. */
+export function writeSorted(data: unknown): string {
+  return JSON.stringify(data, (_, part: unknown) =>
+    typeof part === "object" && part !== null && !Array.isArray(part)
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  );
+}
+
+/** Whether two plain values are equal. The order of keys does not count, and a field that is `undefined` is absent. */
+export function isEqual(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
+  if (Array.isArray(one) !== Array.isArray(other)) return false;
+  if (isCollection(one) || isCollection(other)) return isEqual(toJson(one), toJson(other));
+  const isShared = (key: string): boolean => isEqual(Reflect.get(one, key), Reflect.get(other, key));
+  return Object.keys(one).every(isShared) && Object.keys(other).every((key) => key in one || isShared(key));
+}
+
+function isCollection(value: object): boolean {
+  return value instanceof Set || value instanceof Map;
+}
+
 /** Whether a value is an object of no class. One from another realm has another `Object.prototype`. */
 export function isPlainObject(value: unknown): value is Fields {
   if (typeof value !== "object" || value === null) return false;

@@ -7,7 +7,7 @@ import type { Command } from "../../model/cli/options/command.ts";
 import { type Option, optionHead, optionText } from "../../model/cli/options/options.ts";
 import { commonOptions, ending, purpose } from "../../model/cli/overview.ts";
 import { commands } from "../../model/cli/run.ts";
-import { capitalize } from "../../model/output/pages/markdown.ts";
+import { capitalize } from "../../model/output/text/words.ts";
 import { aliasSection } from "./aliases.ts";
 import { filesSection, machinesSection } from "./command-topics.ts";
 import { origin } from "./invariants/subjects.ts";

@@ -3,7 +3,7 @@
  * configuration, so this accepts all that has a clear meaning. It warns about what it ignores:
  * otherwise a typo such as `tickMS` would go unnoticed.
  */
-import { editDistance } from "../../spec/spelling.ts";
+import { findMeant } from "../../spec/spelling.ts";
 import { HostError } from "./error.ts";
 import { type WarningOptions, warn } from "./warnings.ts";
 
@@ -95,7 +95,7 @@ function convert(value: unknown, kind: Kind): unknown {
 
 /** Names unknown options, but not their values: these may be secrets. */
 function describeUnknown(unknown: readonly string[], known: readonly string[]): string {
-  const meant = [...new Set(unknown.flatMap((name) => nearest(name, known) ?? []))];
+  const meant = [...new Set(unknown.flatMap((name) => findMeant(name, known) ?? []))];
   const instead = meant.length === 0 ? `The options are ${known.join(", ")}.` : `Did you mean ${meant.join(", ")}?`;
   return `the unknown option${unknown.length === 1 ? "" : "s"} ${unknown.join(", ")}. ${instead}`;
 }
@@ -104,13 +104,4 @@ function shown(value: unknown): string {
   if (typeof value === "object" || typeof value === "function")
     return Array.isArray(value) ? "a list" : `of type ${typeof value}`;
   return typeof value === "string" ? JSON.stringify(value) : String(value);
-}
-
-/** The option that was probably meant, if at most a third of the letters differ. */
-function nearest(typed: string, names: readonly string[]): string | null {
-  const ranked = names
-    .map((name) => ({ name, edits: editDistance(typed.toLowerCase(), name.toLowerCase()) }))
-    .sort((a, b) => a.edits - b.edits);
-  const [best] = ranked;
-  return best !== undefined && best.edits <= Math.max(1, typed.length / 3) ? best.name : null;
 }

@@ -1,11 +1,13 @@
 /** @module-tag long */
 /** The checker checks the steps of the reasons, wherever their claims are made. */
+
 import { expect, test } from "vitest";
 import { hostParameters, raftProductionLink } from "../../proofs/inductive/raft-production/link.ts";
 import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
 import { type Claim, isClaimed } from "../../spec/claim.ts";
-import { anySteps, type Call, isEqual, makeClaim, when } from "../../spec/claims/steps.ts";
+import { anySteps, type Call, makeClaim, when } from "../../spec/claims/steps.ts";
 import type { Model } from "../../spec/model.ts";
+import { isEqual } from "../../spec/values.ts";
 import { calmScenario, circumstances, explore } from "../checker/index.ts";
 import { checkRuns } from "../testing/index.ts";
 import { changed } from "./entry.ts";

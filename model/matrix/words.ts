@@ -1,7 +1,7 @@
 /** How long the faults of the crisis matrix last, in words. The terminal, the manual and the page all take them from here. */
 
 import type { Scenario } from "../checker/index.ts";
-import { listed } from "../output/text/words.ts";
+import { capitalize, listed } from "../output/text/words.ts";
 
 /** How long the fault of a cell lasts. */
 export interface Amount {
@@ -48,7 +48,7 @@ export function listTicks(amounts: readonly Amount[], crisis: string): string {
 export function describeAmounts(amounts: readonly Amount[]): readonly string[] {
   const timed = Object.entries(tickWords).flatMap(([crisis, words]) => {
     const ticks = listTicks(amounts, crisis);
-    return ticks === "" ? [] : `${crisis[0]!.toUpperCase()}${crisis.slice(1)}, ${words}: ${ticks}.`;
+    return ticks === "" ? [] : `${capitalize(crisis)}, ${words}: ${ticks}.`;
   });
   return [onceWords, ...timed, ...describeShorterFaults(amounts)];
 }

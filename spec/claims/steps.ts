@@ -1,7 +1,9 @@
 /** The factual steps of the reasons, as claims that the checker checks. No entry of the package imports them. */
+
 import { everyStep, type StepClaim } from "../claim.ts";
 import type { Event } from "../event.ts";
 import type { Protocol } from "../protocol.ts";
+import { isEqual } from "../values.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../vocabulary.ts";
 import { leads, type View } from "../world.ts";
 
@@ -58,13 +60,6 @@ export function sends({ sent }: { readonly sent: readonly { readonly type: strin
 /** Whether no other process leads after a call. */
 export function isUnled({ others }: { readonly others: readonly View[] }): boolean {
   return !others.some(leads);
-}
-
-/** Whether two plain values are equal. */
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
-  const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names].every((name) => isEqual(Reflect.get(a, name), Reflect.get(b, name)));
 }
 
 /** A step as a claim. `note` is called whenever the step is about what has happened. */

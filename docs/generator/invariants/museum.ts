@@ -1,11 +1,11 @@
 /** The page *Museum of bugs*: real bugs, the lines that cause them, and the claims that catch them. */
 import { scenarioInWords } from "../../../model/cli/options/scenario.ts";
 import { type Exhibit, exhibits, findClaim, modelOf, sourcesOf } from "../../../model/museum/index.ts";
-import { capitalize, escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
+import { escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
 import { placeClaims } from "../../../model/output/pages/page.ts";
 import { writeReason } from "../../../model/output/pages/reason.ts";
 import { nameClaim } from "../../../model/output/text/claims.ts";
-import { counted } from "../../../model/output/text/words.ts";
+import { capitalize, counted } from "../../../model/output/text/words.ts";
 import { findTitle, origin } from "./subjects.ts";
 import { writeDiff } from "./teaching.ts";
 

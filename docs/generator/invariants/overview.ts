@@ -1,10 +1,10 @@
 /** The overview of the invariants: the main claim of every algorithm, and how to read a page. */
-import { capitalize, writeTable } from "../../../model/output/pages/markdown.ts";
+import { writeTable } from "../../../model/output/pages/markdown.ts";
 import { placeClaims } from "../../../model/output/pages/page.ts";
 import { listLuckyFaults } from "../../../model/output/pages/premises.ts";
 import { listResults, type Result, type Subject } from "../../../model/output/pages/subject.ts";
 import { nameClaim } from "../../../model/output/text/claims.ts";
-import { listed } from "../../../model/output/text/words.ts";
+import { capitalize, listed } from "../../../model/output/text/words.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { origin } from "./subjects.ts";
 

@@ -1,7 +1,7 @@
 /** The navigation of the site: its pages in their groups, and the modules of the package in the last one. */
 
 import type { NavigationElement, ProjectReflection } from "typedoc";
-import { capitalize } from "../../../model/output/pages/markdown.ts";
+import { capitalize } from "../../../model/output/text/words.ts";
 import { fileOf } from "./files.ts";
 import { findParent, groups, placeOf } from "./groups.ts";
 

@@ -9,11 +9,12 @@
  * - In a parameter that it declares to have no names, a name is refused.
  * - Anywhere else a name stays, since released programs may rely on that. The host gives a warning.
  */
+
 import type { Protocol } from "../../../spec/protocol.ts";
+import { writeSorted } from "../../../spec/values.ts";
 import { HostError } from "../error.ts";
 import { findPlaces, isCollection, listMentions, type Mention, replaceNames } from "../parameter-names.ts";
 import { type Names, numberOf } from "./names.ts";
-import { canonical } from "./terms.ts";
 
 /**
  * The parameters with numbers in place of names, and a warning for each name that has stayed.
@@ -71,7 +72,7 @@ export function differOnlyInNames(ours: unknown, theirs: unknown, names: Names):
     if (Array.isArray(part)) return part.map(replace);
     return Object.fromEntries(Object.entries(part).map(([key, each]) => [toNumber(key), replace(each)]));
   };
-  return canonical(replace(ours)) === canonical(replace(theirs));
+  return writeSorted(replace(ours)) === writeSorted(replace(theirs));
 }
 
 function isNumeral(name: string): boolean {

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { writeSorted } from "../../../spec/values.ts";
 import { beatOf } from "./pulse.ts";
-import { canonical, difference, type Terms, termsOf } from "./terms.ts";
+import { difference, type Terms, termsOf } from "./terms.ts";
 
 const terms: Terms = { members: [1, 2], parameters: { a: 1, b: [2] }, epoch: 3, beatMs: 250 };
 
@@ -42,7 +43,7 @@ test("any content of terms or a pulse is read or refused, and nothing throws", (
       if (found !== null) expect(found.members.every(Number.isSafeInteger)).toBe(true);
       const beat = beatOf(content);
       if (beat !== null) expect([beat.at, beat.echo]).toEqual(content);
-      expect(JSON.parse(canonical(content))).toEqual(content);
+      expect(JSON.parse(writeSorted(content))).toEqual(content);
     }),
     { seed: 1 },
   );

@@ -1,4 +1,5 @@
 /** The terms: the part of the configuration that must be the same in all processes of an election. */
+import { writeSorted } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { compareOrders } from "../one-order.ts";
 import { type Introduction, isIntroduction } from "../voters/introduction.ts";
@@ -58,16 +59,7 @@ function isList(value: unknown): value is readonly ProcessId[] {
 
 /** The difference between the terms of two processes; `null` if they agree. */
 export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | "other order" | null {
-  if (canonical(ours.parameters) !== canonical(theirs.parameters)) return "other parameters";
-  if (canonical(ours.members) !== canonical(theirs.members)) return "other members";
+  if (writeSorted(ours.parameters) !== writeSorted(theirs.parameters)) return "other parameters";
+  if (writeSorted(ours.members) !== writeSorted(theirs.members)) return "other members";
   return compareOrders(ours.order, theirs.order) === "other" ? "other order" : null;
-}
-
-/** JSON with sorted keys, so that equal values have the same text. */
-export function canonical(value: unknown): string {
-  return JSON.stringify(value, (_, part: unknown) =>
-    typeof part === "object" && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
 }

@@ -1,4 +1,5 @@
 /** The conditions of the claims about the three Rafts. */
+
 import { isUpToDate, type Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
 import type { Vote } from "../../../spec/algorithms/raft/votes.ts";
 import { readReplica } from "../../../spec/algorithms/raft-log/commits.ts";
@@ -9,8 +10,8 @@ import type { RaftProduction } from "../../../spec/algorithms/raft-production/vo
 import type { Committed } from "../../../spec/claims/log/commits.ts";
 import { listPairs } from "../../../spec/claims/log/properties.ts";
 import { lastInCommon } from "../../../spec/claims/log/replica.ts";
-import { isEqual } from "../../../spec/claims/steps.ts";
 import { isQuorum } from "../../../spec/quorum.ts";
+import { isEqual } from "../../../spec/values.ts";
 import { leads } from "../../../spec/world.ts";
 import { anyTable, beginsToLead, hasHistory, type Moment, running, type Table } from "./terms.ts";
 

@@ -2,7 +2,7 @@ import type { Effect } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
-import { canonical, isEqual, NotPlain, parseCanonical, writeOwn } from "../util/canonical-json.ts";
+import { canonical, isExactCopy, NotPlain, parseCanonical, writeOwn } from "../util/canonical-json.ts";
 import { ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 import { Interner } from "../util/interner.ts";
 import { AbsentFields, listCombinations, listUndefined, type Path } from "./absent-fields.ts";
@@ -157,7 +157,7 @@ export class ContractChecker<V extends Vocabulary> {
   repeat(context: CallContext<V>, expected: readonly unknown[]): void {
     const { cluster, state, event } = context;
     const answer = this.#call("step", context, [cluster, state, event]) as readonly unknown[];
-    if (isEqual(answer, expected)) return;
+    if (isExactCopy(answer, expected)) return;
     const [first, second] = [canonical(expected), canonicalOrNothing(answer)];
     if (second !== first) throw this.#impurity("step", context, first, second ?? "null");
   }
@@ -217,7 +217,7 @@ export class ContractChecker<V extends Vocabulary> {
     const first = read(this.#call(name, context, input));
     const copies = input.map(turned);
     const second = read(this.#call(name, context, copies));
-    const changed = copies.findIndex((copy, i) => !isEqual(copy, input[i]));
+    const changed = copies.findIndex((copy, i) => !isExactCopy(copy, input[i]));
     if (changed >= 0)
       throw this.#mutation(name, context, `argument ${changed + 1} is ${shown(copies[changed])} afterwards`);
     if (first === second) {

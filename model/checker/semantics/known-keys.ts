@@ -8,7 +8,7 @@
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { everythingBut } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
-import { editDistance } from "../../../spec/spelling.ts";
+import { editDistance, findMeant, simplify, type Tolerance } from "../../../spec/spelling.ts";
 import { isPlainObject } from "../../../spec/values.ts";
 import { InputError, shown } from "../util/errors.ts";
 import { budgetNames } from "./scenario.ts";
@@ -65,23 +65,12 @@ const optionalTypes: Readonly<Record<string, readonly string[]>> = {
   number: ["saturation", "walks", "steps", ...budgetNames],
 };
 
+/** A key that resembles a known one can be refused, so it must be nearer than for a hint. */
+const forKeys: Tolerance = { mostEdits: (length) => (length < 4 ? 0 : length < 7 ? 1 : 2), leastBeginning: 4 };
+
 /** The known name of which `typed` is probably a slip: another spelling, its beginning, or one or two wrong letters. */
 export function findResembling(typed: string, known: readonly string[]): string | undefined {
-  const given = simplify(typed);
-  const isBegun = (name: string): boolean => given.length >= 4 && simplify(name).startsWith(given);
-  return findMisspelt(typed, known) ?? known.find(isBegun);
-}
-
-function findMisspelt(typed: string, known: readonly string[]): string | undefined {
-  const given = simplify(typed);
-  const mostEdits = given.length < 4 ? 0 : given.length < 7 ? 1 : 2;
-  const ranked = known.map((name) => ({ name, edits: editDistance(given, simplify(name)) }));
-  const [nearest] = ranked.toSorted((a, b) => a.edits - b.edits);
-  return nearest !== undefined && nearest.edits <= mostEdits ? nearest.name : undefined;
-}
-
-function simplify(name: string): string {
-  return name.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
+  return findMeant(typed, known, forKeys);
 }
 
 /**
@@ -117,7 +106,8 @@ function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
 
 /** The same in a model, where people keep settings and functions of their own, such as `config` or `protocols`. */
 export function isSlipInModel(model: object, key: string, meant: string): boolean {
-  const isOwnWord = findMisspelt(key, [meant]) === undefined || key.startsWith(meant) || key === "initialState";
+  const isMisspelt = findMeant(key, [meant], { ...forKeys, leastBeginning: Number.POSITIVE_INFINITY }) !== undefined;
+  const isOwnWord = !isMisspelt || key.startsWith(meant) || key === "initialState";
   const isOwnValue = isSetting(Reflect.get(model, key)) && !["claims", "parameters"].includes(meant);
   return !isOwnWord && !isOwnValue && isHarmfulSlip(model, key, meant);
 }

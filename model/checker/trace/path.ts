@@ -10,6 +10,7 @@ import { canonicalise, isTrivial, type Representatives, type SilentSteps } from 
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
 import { ProtocolError } from "../util/errors.ts";
+import { haveSameEntries } from "../util/int-arrays.ts";
 import { parentFilter } from "./parent-filter.ts";
 
 /** A path from an initial state: the states, and a transition between each two. */
@@ -80,7 +81,7 @@ function parentOf<V extends Vocabulary>(
       state.set(next);
       state[next.length] = environment;
       canonicalise(representatives, state);
-      if (isEqual(state, target)) found = transition;
+      if (haveSameEntries(state, target)) found = transition;
     },
     beyond: () => {},
   });
@@ -176,7 +177,7 @@ function initialStateFor<V extends Vocabulary>(
   const found: Int32Array[] = [];
   for (const _ of space.initial((vector, environment) => {
     const state = Int32Array.of(...vector, environment);
-    if (isEqual(represented(representatives, state), representative)) found.push(state);
+    if (haveSameEntries(represented(representatives, state), representative)) found.push(state);
   }))
     if (found.length > 0) break;
   if (found[0] === undefined) throw new Error("a path begins with no initial state: the engine contradicts itself");
@@ -203,7 +204,7 @@ function successorFor<V extends Vocabulary>(
     take: (next, environment, _change, transition) => {
       if ((like === undefined && found.length > 0) || !isAlike(transition)) return;
       const after = Int32Array.of(...next, environment);
-      if (isEqual(represented(representatives, after), representative)) found.push([transition, after]);
+      if (haveSameEntries(represented(representatives, after), representative)) found.push([transition, after]);
     },
     beyond: () => {},
   });
@@ -223,8 +224,4 @@ function represented(representatives: Representatives, state: Int32Array): Int32
   const representative = state.slice();
   canonicalise(representatives, representative);
   return representative;
-}
-
-function isEqual(a: Int32Array, b: Int32Array): boolean {
-  return a.every((field, i) => field === b[i]);
 }

@@ -1,7 +1,7 @@
 /** Canonical text: equal for equal values, readable again, and refused for values that are not plain data. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { canonical, frozen, isEqual } from "./canonical-json.ts";
+import { canonical, frozen, isExactCopy } from "./canonical-json.ts";
 
 describe("canonical text", () => {
   test("is the same from the fast function and from the one that keeps track of the path", () => {
@@ -84,9 +84,9 @@ describe("comparing with a plain value", () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         const [one, other] = [a, b].map((value) => frozen(canonical(value)));
-        expect(isEqual(one, frozen(canonical(a)))).toBe(true);
-        expect(isEqual(one, other)).toBe(canonical(a) === canonical(b));
-        expect(isEqual([one, { x: other }], [one, { x: one }])).toBe(canonical(a) === canonical(b));
+        expect(isExactCopy(one, frozen(canonical(a)))).toBe(true);
+        expect(isExactCopy(one, other)).toBe(canonical(a) === canonical(b));
+        expect(isExactCopy([one, { x: other }], [one, { x: one }])).toBe(canonical(a) === canonical(b));
       }),
     );
   });
@@ -104,6 +104,6 @@ describe("comparing with a plain value", () => {
     [[1], { 0: 1 }],
     [null, {}],
   ])("tells %o from %o", (value, plain) => {
-    expect(isEqual(value, plain)).toBe(false);
+    expect(isExactCopy(value, plain)).toBe(false);
   });
 });

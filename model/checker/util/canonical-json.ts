@@ -106,10 +106,10 @@ function writeFast(value: unknown, left: number): string | null {
 }
 
 /**
- * Whether a value equals a plain one: the same as if their canonical texts were compared, but no text is written. What
- * is not plain data equals nothing.
+ * Whether a value is an exact copy of a plain one. No text is written. Unlike `isEqual`, this does not trust the value:
+ * what is not plain data is a copy of nothing, and a field that is `undefined` counts.
  */
-export function isEqual(value: unknown, plain: unknown): boolean {
+export function isExactCopy(value: unknown, plain: unknown): boolean {
   if (typeof plain !== "object" || plain === null) return value === plain;
   if (typeof value !== "object" || value === null || Array.isArray(value) !== Array.isArray(plain)) return false;
   if (plain instanceof Set || plain instanceof Map) return isCollection(value) && isSameCollection(value, plain);
@@ -119,13 +119,13 @@ export function isEqual(value: unknown, plain: unknown): boolean {
   if (Array.isArray(value) && value.length !== keys.length) return false;
   for (const key of keys) {
     if (!Object.hasOwn(value, key)) return false;
-    if (!isEqual((value as Record<string, unknown>)[key], (plain as Record<string, unknown>)[key])) return false;
+    if (!isExactCopy((value as Record<string, unknown>)[key], (plain as Record<string, unknown>)[key])) return false;
   }
   return true;
 }
 
 function isSameCollection(one: Collection, other: Collection): boolean {
-  return one instanceof Set === other instanceof Set && isEqual([...one], [...other]);
+  return one instanceof Set === other instanceof Set && isExactCopy([...one], [...other]);
 }
 
 function areSorted(keys: readonly string[]): boolean {

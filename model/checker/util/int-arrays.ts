@@ -60,6 +60,12 @@ function over<K extends Kind>(kind: K, buffer: ArrayBuffer | SharedArrayBuffer, 
   return (kind === "int32" ? new Int32Array(buffer, 0, length) : new Uint16Array(buffer, 0, length)) as ArrayOf[K];
 }
 
+/** Whether two arrays of the same length have the same entries. */
+export function haveSameEntries(a: Int32Array, b: Int32Array): boolean {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return true;
+}
+
 /** A growing list of integers in a typed array, because graphs have millions of edges. */
 export class Integers {
   #values: Int32Array = new Int32Array(1 << 10);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { dropUndefined, fromJson, toJson } from "../../../spec/values.ts";
-import { canonical, frozen, isEqual } from "./canonical-json.ts";
+import { canonical, frozen, isExactCopy } from "./canonical-json.ts";
 
 const simple = fc.oneof(fc.integer({ min: 0, max: 3 }), fc.constantFrom("a", "$Set", null, true));
 const { value: values } = fc.letrec((tie) => ({
@@ -21,8 +21,8 @@ test("A host, its files and the model checker agree on each value", () => {
   fc.assert(
     fc.property(values, (value) => {
       const inChecker = frozen(canonical(value));
-      expect(isEqual(dropUndefined(value), inChecker)).toBe(true);
-      expect(isEqual(fromJson(JSON.parse(JSON.stringify(toJson(value)))), inChecker)).toBe(true);
+      expect(isExactCopy(dropUndefined(value), inChecker)).toBe(true);
+      expect(isExactCopy(fromJson(JSON.parse(JSON.stringify(toJson(value)))), inChecker)).toBe(true);
       expect(canonical(toJson(value))).toBe(canonical(value));
     }),
     { seed: 1, numRuns: 300 },

@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as mainEntry from "../../../spec/index.ts";
+import { findMeant } from "../../../spec/spelling.ts";
 import { InputError, said } from "../../checker/util/errors.ts";
-import { nearest } from "../../output/text/words.ts";
 import { type Position, positionIn } from "../process/position.ts";
 import { offeringFile } from "./own-package.ts";
 import type { Tsconfig } from "./tsconfig.ts";
@@ -128,7 +128,7 @@ function notFound(missing: string, path: string, tsconfig: Tsconfig): InputError
   // Do not simply advise to install the package: a misspelt name could be that of a malicious package.
   const remedy = isFile
     ? "Check the path and the extension."
-    : nearest(packageOf(missing), ["interregnum"]) !== undefined
+    : findMeant(packageOf(missing), ["interregnum"]) !== undefined
       ? `Did you mean interregnum${missing.slice(packageOf(missing).length)}?`
       : `Check the name. If ${packageOf(missing)} is a package, install it in the directory of the file.`;
   const unmapped = /^[@~]\//.test(missing) && "No tsconfig.json above the file has paths that could map it.";

@@ -2,6 +2,7 @@
 
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { findMeant } from "../../../spec/spelling.ts";
 import { findTitle } from "../../../spec/titles.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
@@ -12,7 +13,7 @@ import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
 import { claimAliases, findAliased } from "../../output/text/aliases.ts";
 import { findClaims, writeClaimOption } from "../../output/text/claim-names.ts";
-import { insteadOf, listed, nearest } from "../../output/text/words.ts";
+import { insteadOf, listed } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
 
 /**
@@ -42,8 +43,8 @@ export function claimsFrom(
     const names = known.map((claim) => findTitle(claim) ?? claim.name);
     // A slip in a name that has a title.
     const near =
-      nearest(typed, names) === undefined
-        ? nearest(
+      findMeant(typed, names) === undefined
+        ? findMeant(
             typed,
             known.map(({ name }) => name),
           )

@@ -1,5 +1,7 @@
 /** The results of a part of a sweep, as data. `--shard` prints them, and the queue transports them. */
+
 import { createHash } from "node:crypto";
+import { writeSorted } from "../../../spec/values.ts";
 import { InputError } from "../../checker/index.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import type { Hashes } from "../load/imported-files.ts";
@@ -34,13 +36,8 @@ export interface Part extends SweepName, Shard {
 
 /** The checksum of a part. It detects changes by accident, and does not depend on spaces or on the order of keys. */
 export function computeSum({ command, files, shard, of, runs, seconds, found }: Part): string {
-  const sortKeys = (_: string, value: unknown): unknown =>
-    typeof value !== "object" || value === null || Array.isArray(value)
-      ? value
-      : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
   const hash = createHash("sha256");
-  for (const piece of [[command, files, shard, of, runs, seconds], ...found])
-    hash.update(JSON.stringify(piece, sortKeys));
+  for (const piece of [[command, files, shard, of, runs, seconds], ...found]) hash.update(writeSorted(piece));
   return hash.digest("hex").slice(0, 16);
 }
 

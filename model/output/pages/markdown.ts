@@ -65,11 +65,6 @@ export function writeList(items: readonly string[]): string {
   return items.map((item) => `- ${item}`).join("\n");
 }
 
-/** The text with a capital first letter. */
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 /** Makes a place for links that is not in `taken`, and adds it there. */
 export function makePlace(text: string, taken: Set<string>): string {
   const wanted = plainName(text.replaceAll(/[^\w]/g, " ")).slice(0, 60).replace(/-$/, "") || "claim";

@@ -6,8 +6,8 @@ import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { failingLinkBudget } from "../text/failing-links.ts";
 import { linksInWords } from "../text/links.ts";
 import { nameFault } from "../text/standard-names.ts";
-import { counted, listed } from "../text/words.ts";
-import { capitalize, escapeText } from "./markdown.ts";
+import { capitalize, counted, listed } from "../text/words.ts";
+import { escapeText } from "./markdown.ts";
 import { type Explored, listResults } from "./subject.ts";
 
 /** Whether a crisis is one that `everythingBut` made. */

@@ -6,9 +6,9 @@ import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { calm, crises } from "../../../spec/crisis.ts";
 import { nameClaim } from "../text/claims.ts";
 import { nameFault } from "../text/standard-names.ts";
-import { counted, listed } from "../text/words.ts";
+import { capitalize, counted, listed } from "../text/words.ts";
 import { summarizeCommonFaults } from "./common-faults.ts";
-import { capitalize, escapeText, writeTable } from "./markdown.ts";
+import { escapeText, writeTable } from "./markdown.ts";
 import { listLuckyFaults, ruleOut, summarizePremises } from "./premises.ts";
 import {
   type Answer,

@@ -1,7 +1,6 @@
 /** Plain data in words: messages, states and their changes. */
 
-import { isDeepStrictEqual } from "node:util";
-import { findTag, fromJson, toJson } from "../../../spec/values.ts";
+import { findTag, fromJson, isEqual, toJson } from "../../../spec/values.ts";
 import { shortened } from "./layout.ts";
 import { printable } from "./words.ts";
 
@@ -69,7 +68,7 @@ export function changes(before: unknown, after: unknown, path: string = ""): rea
 }
 
 function listChanges(before: unknown, after: unknown, path: string): readonly string[] {
-  if (isDeepStrictEqual(before, after)) return [];
+  if (isEqual(before, after)) return [];
   const name = path === "" ? "state" : printable(path);
   if (before === undefined) return [`${name}: ${inWords(after)} (new)`];
   if (after === undefined) return [`${name}: ${inWords(before)} → gone`];

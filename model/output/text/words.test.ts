@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { counted, grouped, insteadOf, listed, nearest, plainName } from "./words.ts";
+import { findMeant } from "../../../spec/spelling.ts";
+import { counted, grouped, insteadOf, listed, plainName } from "./words.ts";
 
 test("thousands are separated", () => {
   expect([0, 999, 1000, 2255243].map(grouped)).toEqual(["0", "999", "1,000", "2,255,243"]);
@@ -24,12 +25,12 @@ test.each([
   ["AMNESIA", "amnesia"],
   ["part", "partitions"],
 ])("“%s” suggests %s", (typed, meant) => {
-  expect(nearest(typed, ["crashes", "losses", "amnesia", "partitions"])).toBe(meant);
+  expect(findMeant(typed, ["crashes", "losses", "amnesia", "partitions"])).toBe(meant);
 });
 
 test("a name that is not similar to any other gives no suggestion", () => {
-  expect(nearest("bogus", ["crashes", "losses"])).toBeUndefined();
-  expect(nearest("-", ["crashes"])).toBeUndefined();
+  expect(findMeant("bogus", ["crashes", "losses"])).toBeUndefined();
+  expect(findMeant("-", ["crashes"])).toBeUndefined();
 });
 
 test("the message for a mistyped name has the nearest name and all names, in quotation marks that work in a shell", () => {

@@ -1,5 +1,5 @@
 /** Small helpers for texts: lists, numbers and the nearest name. */
-import { editDistance } from "../../../spec/spelling.ts";
+import { findMeant } from "../../../spec/spelling.ts";
 
 /** A number with separated thousands, such as `2,255,243`. */
 export function grouped(value: number): string {
@@ -25,6 +25,11 @@ export function printable(text: string): string {
   );
 }
 
+/** The text with a capital first letter. */
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** A list in words, such as `1`, `1 and 2` or `1, 2 and 3`. */
 export function listed(parts: readonly (string | number)[], last: "and" | "or" = "and"): string {
   if (parts.length < 2) return parts.join("");
@@ -39,30 +44,12 @@ export function plainName(name: string): string {
     .replaceAll(/^-|-$/g, "");
 }
 
-/**
- * The most similar name to `typed` among `names`, if one is similar enough.
- *
- * @remarks
- * A name is similar if it starts with the typed text, or if it differs from it in at most
- * every third letter.
- */
-export function nearest(typed: string, names: readonly string[]): string | undefined {
-  const wanted = plainName(typed);
-  if (wanted === "") return undefined;
-  const ranked = names
-    .map((name) => ({ name, distance: editDistance(wanted, plainName(name)) }))
-    .sort((a, b) => a.distance - b.distance);
-  const best = ranked[0];
-  if (best !== undefined && best.distance <= Math.max(1, Math.floor(wanted.length / 3))) return best.name;
-  return wanted.length < 2 ? undefined : names.find((name) => plainName(name).startsWith(wanted));
-}
-
 /** If there are more names than this, only the similar one is suggested. */
 const longList = 20;
 
 /** The advice for an unknown name: a similar one, and the list of all names. */
 export function insteadOf(typed: string, names: readonly string[], what: string): string {
-  const near = nearest(typed, names);
+  const near = findMeant(typed, names);
   const all = names.length === 0 ? `There are no ${what}.` : `The ${what}: ${names.map(quoted).join(", ")}.`;
   if (near === undefined) return all;
   return `Did you mean ${quoted(near)}?${names.length > longList ? "" : ` ${all}`}`;

@@ -19,7 +19,7 @@ import { types } from "node:util";
 import { Script } from "node:vm";
 import type MagicString from "magic-string";
 import type { Model } from "../../../spec/model.ts";
-import { canonical, isEqual } from "../../checker/util/canonical-json.ts";
+import { canonical, isExactCopy } from "../../checker/util/canonical-json.ts";
 import { said } from "../../checker/util/errors.ts";
 import type { Border, Call, Functions } from "../calls.ts";
 import { tolerance } from "../needs.ts";
@@ -99,7 +99,7 @@ export class TrackedCopy {
     };
     try {
       const answer = this.#repeat(call, this.#checking, sealing, uses);
-      const isSame = isEqual(answer, call.answer) || canonical(answer) === canonical(call.answer);
+      const isSame = isExactCopy(answer, call.answer) || canonical(answer) === canonical(call.answer);
       if (!isSame) uses.obstacle ??= { problem: "gives another answer when the checker follows its terms" };
     } catch (error) {
       const stack = types.isNativeError(error) ? error.stack : undefined;

@@ -2,9 +2,11 @@
  * Reads from states and messages how to draw them. A protocol only declares who leads. Candidates and votes are found
  * by the usual names of fields, so that they are drawn for a user's protocol, too.
  */
+
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { ProcessSnapshot } from "../../checker/index.ts";
 import { headingOf } from "../../output/text/values.ts";
+import { capitalize } from "../../output/text/words.ts";
 
 /** How a process is drawn. */
 export interface Look {
@@ -131,7 +133,7 @@ export function readMessage(message: unknown, isInRing = false): MessageLook {
     /heartbeat|^append|^coordinator|^elected$/i,
   ].findIndex((one) => one.test(stem));
   const number = isInRing ? findField(message, carried, (value) => typeof value === "number") : null;
-  const sign = isGranted === null ? letters.replace(/^./, (letter) => letter.toUpperCase()) : isGranted ? "✓" : "✗";
+  const sign = isGranted === null ? capitalize(letters) : isGranted ? "✓" : "✗";
   return {
     name,
     letters: number === null ? sign : String(number),

@@ -8,7 +8,7 @@ import type { Exhibit } from "../../museum/index.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";
 import { changes } from "../../output/text/values.ts";
-import { counted } from "../../output/text/words.ts";
+import { capitalize, counted } from "../../output/text/words.ts";
 import { codesOf, type Opened, open, placesOf } from "./address.ts";
 import { versionsOf } from "./exhibited.ts";
 import { type Game, gameOf } from "./game.ts";
@@ -16,7 +16,7 @@ import { choicesAt, type Move, snapshotAt } from "./moves.ts";
 import { leadersIn } from "./ordinary.ts";
 import { reasonFor } from "./reasons.ts";
 import type { Run, Tour } from "./run.ts";
-import { capital, epochWordOf, type Headline, headlineOf } from "./words.ts";
+import { epochWordOf, type Headline, headlineOf } from "./words.ts";
 
 /** An entry of `tours.json`. */
 export interface Recorded {
@@ -71,7 +71,7 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
       const old = listLeaders(snapshot).find(({ leadership }) => leadership.epoch! < highest)!;
       return bad(
         "A refused leader never steps down.",
-        `${capital(names.whole(old.process))} stays the leader in ${word} ${old.leadership.epoch}, although a process has led in ${word} ${highest}.`,
+        `${capitalize(names.whole(old.process))} stays the leader in ${word} ${old.leadership.epoch}, although a process has led in ${word} ${highest}.`,
         `Your data refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never steps down.`,
       );
     }

@@ -9,7 +9,7 @@ import { shortenTitle } from "../../output/text/aliases.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import type { Names } from "../../output/text/names.ts";
 import { headingOf } from "../../output/text/values.ts";
-import { listed } from "../../output/text/words.ts";
+import { capitalize, listed } from "../../output/text/words.ts";
 import { algorithms } from "./game.ts";
 import { readLook } from "./looks.ts";
 import { leadersIn } from "./ordinary.ts";
@@ -59,7 +59,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
       ({ process, status }) => process !== first && process !== store && status === "up",
     );
     const unaware = others.filter(({ leadership }) => leadership.leader !== first).map(({ process }) => process);
-    const title = `${capital(names.whole(first))} leads.`;
+    const title = `${capitalize(names.whole(first))} leads.`;
     if (
       snapshot.failing !== undefined &&
       listIsolated(snapshot.processes, listCutLinks(snapshot), { store }).includes(first)
@@ -83,7 +83,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
     return {
       mood: "outdated",
       title,
-      text: `${capital(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. Writes are safe if each leader writes its ${word} to your data before its first read, and your data refuses lower ${word}s.`,
+      text: `${capitalize(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. Writes are safe if each leader writes its ${word} to your data before its first read, and your data refuses lower ${word}s.`,
     };
   }
   return {
@@ -127,14 +127,9 @@ export function questionAbout(claim: Pick<Claim, "name" | "kind">): string {
   return isEvent ? `Can this happen: ${name}?` : `Can you violate “${nameClaim(claim)}”?`;
 }
 
-/** A sentence with a capital letter. */
-export function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 /** An action in a short sentence. Messages are shown only with their names. */
 export function briefly(action: Action, names: Names): string {
-  return capital(actionInWords(withBriefMessage(action), names));
+  return capitalize(actionInWords(withBriefMessage(action), names));
 }
 
 function withBriefMessage(action: Action): Action {

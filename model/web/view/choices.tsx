@@ -1,9 +1,11 @@
 /** Buttons for the possible next steps. */
+
 import type { JSX } from "preact";
 import { actionInWords } from "../../output/text/actions.ts";
 import type { Names } from "../../output/text/names.ts";
+import { capitalize } from "../../output/text/words.ts";
 import type { Choice, ChoiceKind, Move } from "../play/moves.ts";
-import { briefly, capital } from "../play/words.ts";
+import { briefly } from "../play/words.ts";
 
 interface ChoicesProps {
   readonly choices: readonly Choice[];
@@ -29,7 +31,7 @@ export function Choices({ choices, names, onTake, hint, firstKey }: ChoicesProps
               <span>
                 {brief.indexOf(brief[i]!) === brief.lastIndexOf(brief[i]!)
                   ? brief[i]
-                  : capital(actionInWords(action, names))}
+                  : capitalize(actionInWords(action, names))}
               </span>
               {isHint && <span class="badge">hint</span>}
               {key !== null && key <= 9 && (

@@ -1,10 +1,11 @@
 /** The picture of a cluster, for Watch and for Play. Buttons lie over its parts, so the keyboard reaches them, too. */
+
 import type { ComponentChildren, JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Action } from "../../checker/index.ts";
 import { headingOf } from "../../output/text/values.ts";
-import { capital } from "../play/words.ts";
+import { capitalize } from "../../output/text/words.ts";
 import { type Flying, layoutOf } from "./geometry.ts";
 import { Link, listShownLinks } from "./links.tsx";
 import { Menu } from "./menu.tsx";
@@ -114,7 +115,7 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
       {process !== null && (
         <Menu
           key={process}
-          title={capital(names.whole(process))}
+          title={capitalize(names.whole(process))}
           at={layout.at(process)}
           layout={layout}
           onClose={close}

@@ -4,13 +4,12 @@ import { useState } from "preact/hooks";
 import type { LivenessClaim } from "../../../spec/claim.ts";
 import { canonical } from "../../checker/index.ts";
 import { nameClaim } from "../../output/text/claims.ts";
-import { counted, listed } from "../../output/text/words.ts";
+import { capitalize, counted, listed } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
 import { endlessClaims, isAboutWhatFollows } from "../play/endless.ts";
 import type { Game } from "../play/game.ts";
 import type { EndlessFinding, Report } from "../play/lookahead.ts";
 import type { Run } from "../play/run.ts";
-import { capital } from "../play/words.ts";
 import { commandFor } from "./command.ts";
 import { listBounds } from "./reach.tsx";
 import { useLookahead } from "./use-lookahead.ts";
@@ -48,7 +47,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
                 {sign}
               </span>
               <div>
-                <strong>{capital(nameClaim(claim))}</strong>
+                <strong>{capitalize(nameClaim(claim))}</strong>
                 <span class="faint">{`: ${text}`}</span>
                 {way !== undefined && way.codes.length > 0 && (
                   <button type="button" class="small" onClick={() => onShow(way)}>

@@ -1,13 +1,15 @@
 /** A process in the picture: its role as a colour and a sign, its votes as dots, and its timers as rings. */
+
 import type { JSX } from "preact";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { ProcessSnapshot, Snapshot } from "../../checker/index.ts";
 import type { Names } from "../../output/text/names.ts";
+import { capitalize } from "../../output/text/words.ts";
 import { readHolder, readLook } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
 import { describeTimer } from "../play/timers.ts";
 import type { Wiring } from "../play/wiring.ts";
-import { capital, epochWordOf, roleOf } from "../play/words.ts";
+import { epochWordOf, roleOf } from "../play/words.ts";
 import type { Flying, Layout } from "./geometry.ts";
 
 /** Everything that the picture shows. */
@@ -127,7 +129,7 @@ export function Label({ is, scene, layout }: ProcessProps): JSX.Element {
 
 /** A process in words, for screen readers. */
 export function describeProcess(is: ProcessSnapshot, scene: Scene): string {
-  return `${capital(scene.names.whole(is.process))} ${describeRole(is, scene)}`;
+  return `${capitalize(scene.names.whole(is.process))} ${describeRole(is, scene)}`;
 }
 
 function describeRole(is: ProcessSnapshot, { names, paused }: Scene): string {

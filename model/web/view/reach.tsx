@@ -3,11 +3,11 @@ import type { ComponentChildren, JSX } from "preact";
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import { circumstances } from "../../checker/index.ts";
 import { nameClaim } from "../../output/text/claims.ts";
-import { counted, grouped, listed } from "../../output/text/words.ts";
+import { capitalize, counted, grouped, listed } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
 import type { Game } from "../play/game.ts";
 import type { Report } from "../play/lookahead.ts";
-import { capital, oneLeads, shortTitleOf } from "../play/words.ts";
+import { oneLeads, shortTitleOf } from "../play/words.ts";
 
 interface ReachProps {
   readonly game: Game;
@@ -164,7 +164,7 @@ function ClaimLine({
         {sign}
       </span>
       <div>
-        <strong>{capital(nameClaim(claim))}</strong>
+        <strong>{capitalize(nameClaim(claim))}</strong>
         <span class="faint">{`: ${state}`}</span>
         {found !== undefined && !isNow && (
           <button type="button" class="small" onClick={() => onShow(found, claim.name)}>

@@ -1,10 +1,12 @@
 /** The states of all processes, field by field. */
+
 import type { JSX } from "preact";
 import type { Snapshot } from "../../checker/index.ts";
 import type { Names } from "../../output/text/names.ts";
 import { remaining } from "../../output/text/states.ts";
 import { inWords } from "../../output/text/values.ts";
-import { capital, roleOf } from "../play/words.ts";
+import { capitalize } from "../../output/text/words.ts";
+import { roleOf } from "../play/words.ts";
 
 interface StatesProps {
   readonly snapshot: Snapshot;
@@ -22,7 +24,7 @@ export function States({ snapshot, before, names }: StatesProps): JSX.Element {
         const boots = is.status === "down" && is.state !== undefined ? ", would restart as" : "";
         return (
           <div key={is.process}>
-            <h3>{`${capital([...new Set([names.whole(is.process), roleOf(is, names)])].join(": "))}${boots}`}</h3>
+            <h3>{`${capitalize([...new Set([names.whole(is.process), roleOf(is, names)])].join(": "))}${boots}`}</h3>
             <p>
               {listFields(is.state).map((field) =>
                 earlier.includes(field) ? <span key={field}>{field}</span> : <mark key={field}>{field}</mark>,

@@ -2,11 +2,10 @@
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { GivenProcess } from "../../checker/simulate/given-state.ts";
 import { groupInWords } from "../../output/text/names.ts";
-import { listed } from "../../output/text/words.ts";
+import { capitalize, listed } from "../../output/text/words.ts";
 import { fitSetting, type Game, type Setting } from "../play/game.ts";
 import { describeFaults } from "../play/premises.ts";
 import { encodeStart } from "../play/start.ts";
-import { capital } from "../play/words.ts";
 import { isCut, type Moment, type Rules } from "./cluster.ts";
 
 /** The setting whose only initial state is this moment. Cut links are missing links, and paused processes go on. */
@@ -36,7 +35,7 @@ export function describePremises({ names }: Rules, moment: Moment, game: Game): 
   const having = (wanted: string): readonly ProcessId[] =>
     moment.processes.filter(({ status }) => status === wanted).map(({ process }) => process);
   const [down, paused] = [having("down"), having("paused")];
-  const who = (processes: readonly ProcessId[]): string => capital(groupInWords(processes, names));
+  const who = (processes: readonly ProcessId[]): string => capitalize(groupInWords(processes, names));
   const cut = listed(moment.cut.map((link) => link.map(names.short).join("–")));
   const sentences = [
     "Every order of events from this moment on.",

@@ -2,11 +2,11 @@
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Snapshot } from "../../checker/index.ts";
 import { groupInWords } from "../../output/text/names.ts";
-import { counted, listed } from "../../output/text/words.ts";
+import { capitalize, counted, listed } from "../../output/text/words.ts";
 import { algorithms } from "../play/game.ts";
 import { readLog, readLook } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
-import { capital, epochWordOf, type Headline, headlineOf } from "../play/words.ts";
+import { epochWordOf, type Headline, headlineOf } from "../play/words.ts";
 import { findProcess, type Intervention, isCut, type Moment, type Rules } from "./cluster.ts";
 
 /** An event that is worth a line. */
@@ -70,7 +70,7 @@ export function describeMoment(rules: Rules, moment: Moment, leaderlessTicks: nu
   const size = moment.processes.length;
   if (second !== undefined) return usual;
   if (leader !== undefined) {
-    const title = `${capital(rules.names.whole(leader))} still believes that it leads.`;
+    const title = `${capitalize(rules.names.whole(leader))} still believes that it leads.`;
     const reached = countReached(moment, leader);
     if (findProcess(moment, leader).status === "paused") {
       return { mood: "outdated", title, text: "It is paused. It does nothing, and notices nothing." };
@@ -132,7 +132,7 @@ export function describeChanges({ names, wiring }: Rules, before: Moment | null,
   return [...lines]
     .sort(([, a], [, b]) => a.rank - b.rank)
     .map(([verbs, { kind, who }]) => {
-      const subject = capital(
+      const subject = capitalize(
         groupInWords(
           who.toSorted((a, b) => a - b),
           names,
@@ -155,7 +155,7 @@ const deeds = {
 export function describeIntervention({ names }: Rules, { tick }: Moment, what: Intervention): Note {
   const isFault = ["crash", "pause", "amnesia", "cut"].includes(what.type);
   const kind = isFault ? "fault" : what.type === "request" ? "other" : "repair";
-  if ("process" in what) return { tick, kind, text: `${capital(names.whole(what.process))} ${deeds[what.type]}` };
+  if ("process" in what) return { tick, kind, text: `${capitalize(names.whole(what.process))} ${deeds[what.type]}` };
   const links = listed(what.links.map((link) => link.map(names.short).join("–")));
   const subject = what.links.length === 1 ? `The link ${links} is` : `The links ${links} are`;
   return { tick, kind, text: `${subject} ${what.type === "cut" ? "cut" : "repaired"}` };

@@ -1,4 +1,5 @@
-import { anySteps, becomes, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Steps, sends, when } from "../../claims/steps.ts";
+import { isEqual } from "../../values.ts";
 import type { Bully } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

@@ -1,4 +1,5 @@
-import { anySteps, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, type Steps, sends, when } from "../../claims/steps.ts";
+import { isEqual } from "../../values.ts";
 import type { Invitation } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

@@ -1,5 +1,6 @@
-import { anySteps, becomes, type Call, isEqual, type Steps, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Call, type Steps, when } from "../../claims/steps.ts";
 import { isQuorum } from "../../quorum.ts";
+import { isEqual } from "../../values.ts";
 import type { OmniPaxos } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

@@ -1,5 +1,6 @@
 import type { Step } from "../../claims/steps.ts";
-import { anySteps, isEqual, isUnled, type Steps, when } from "../../claims/steps.ts";
+import { anySteps, isUnled, type Steps, when } from "../../claims/steps.ts";
+import { isEqual } from "../../values.ts";
 import type { Vocabulary } from "../../vocabulary.ts";
 import { synodSteps } from "../synod/steps.ts";
 import type { Paxos } from "./vocabulary.ts";

@@ -1,4 +1,5 @@
-import { anySteps, becomes, type Call, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Call, type Steps, sends, when } from "../../claims/steps.ts";
+import { isEqual } from "../../values.ts";
 import { grants, listVoters, termRises, termSteps, voteStays, votesOnce } from "../raft/shared-steps.ts";
 import { decide, endOf, termAt, votersOf } from "./log.ts";
 import type { RaftLog } from "./vocabulary.ts";

@@ -1,5 +1,6 @@
-import { anySteps, becomes, type Call, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Call, type Steps, sends, when } from "../../claims/steps.ts";
 import { isQuorum } from "../../quorum.ts";
+import { isEqual } from "../../values.ts";
 import {
   grants,
   listVoters,

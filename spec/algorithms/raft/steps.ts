@@ -1,5 +1,6 @@
-import { anySteps, becomes, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Steps, sends, when } from "../../claims/steps.ts";
 import { isQuorum } from "../../quorum.ts";
+import { isEqual } from "../../values.ts";
 import { listVoters, refusesOlderLogs, termRises, termSteps, voteStays, votesOnce } from "./shared-steps.ts";
 import type { Raft } from "./vocabulary.ts";
 

@@ -1,5 +1,6 @@
-import { anySteps, becomes, type Call, isEqual, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, becomes, type Call, type Steps, sends, when } from "../../claims/steps.ts";
 import { includesQuorum } from "../../quorum-system.ts";
+import { isEqual } from "../../values.ts";
 import type { Synod } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

@@ -1,4 +1,5 @@
-import { anySteps, type Call, isEqual, isUnled, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, type Call, isUnled, type Steps, sends, when } from "../../claims/steps.ts";
+import { isEqual } from "../../values.ts";
 import type { TokenRing } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

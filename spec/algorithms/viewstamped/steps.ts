@@ -1,5 +1,6 @@
-import { anySteps, type Call, isEqual, isUnled, type Steps, sends, when } from "../../claims/steps.ts";
+import { anySteps, type Call, isUnled, type Steps, sends, when } from "../../claims/steps.ts";
 import { isQuorum } from "../../quorum.ts";
+import { isEqual } from "../../values.ts";
 import type { Viewstamped } from "./vocabulary.ts";
 
 /** The checked steps of the reasons in `reasons.ts`. */

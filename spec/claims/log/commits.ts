@@ -1,7 +1,7 @@
 /** History variable: all entries that any process has come to consider committed. */
 import type { Shift } from "../../epochs.ts";
 import type { History } from "../../history.ts";
-import { isPlainObject, toJson } from "../../values.ts";
+import { toJson, writeSorted } from "../../values.ts";
 import type { Vocabulary } from "../../vocabulary.ts";
 import {
   countCompacted,
@@ -97,11 +97,6 @@ function remember(history: readonly Committed[], commit: Committed): readonly Co
 
 /** The order of the history. */
 export function compareCommits(a: Committed, b: Committed): number {
-  return a.index - b.index || a.entry.term - b.entry.term || (writeSorted(a.entry) < writeSorted(b.entry) ? -1 : 1);
-}
-
-function writeSorted(entry: ReplicaEntry): string {
-  return JSON.stringify(toJson(entry), (_, part) =>
-    isPlainObject(part) ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))) : part,
-  );
+  const write = ({ entry }: Committed): string => writeSorted(toJson(entry));
+  return a.index - b.index || a.entry.term - b.entry.term || (write(a) < write(b) ? -1 : 1);
 }

@@ -1,5 +1,5 @@
 /** What the claims about a replicated log know of one process, and how they compare logs. */
-import { toJson } from "../../values.ts";
+import { isEqual } from "../../values.ts";
 import type { ProcessId, Vocabulary } from "../../vocabulary.ts";
 import type { View } from "../../world.ts";
 
@@ -77,12 +77,4 @@ export function areAlike(one: Replica, other: Replica, upTo: number): boolean {
 /** Whether two entries are equal. The order of keys does not count: the checker sorts those that it stores. */
 export function isSameEntry(one: ReplicaEntry, other: ReplicaEntry): boolean {
   return one.term === other.term && isEqual(one, other);
-}
-
-function isEqual(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
-  if (one instanceof Set || one instanceof Map) return isEqual(toJson(one), toJson(other));
-  const isShared = (key: string): boolean => isEqual(Reflect.get(one, key), Reflect.get(other, key));
-  return Object.keys(one).every(isShared) && Object.keys(other).every((key) => key in one || isShared(key));
 }

@@ -1,4 +1,5 @@
 /** Introduces a process with agreed voters to the others, tells the reducer whom it meets, and learns where they are. */
+import { writeSorted } from "../../../../spec/values.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { pickSharedParameters } from "../../voters/fixed.ts";
@@ -11,7 +12,7 @@ import { describeOtherSetting } from "../error.ts";
 import type { Parts } from "../membership.ts";
 import { type Names, numberOf } from "../names.ts";
 import type { Services } from "../services.ts";
-import { canonical, type Terms } from "../terms.ts";
+import type { Terms } from "../terms.ts";
 import { findVoting } from "../voting.ts";
 import { listMembers } from "./file.ts";
 import { describeFixedList, describeFoundedApart, describeOtherAddresses, explainOldFiles } from "./reports.ts";
@@ -123,7 +124,7 @@ export class Reception {
       warnOnce(warning);
       return "other members";
     }
-    const show = (parameters: unknown): string => canonical(isFixed ? parameters : pickSharedParameters(parameters));
+    const show = (parameters: unknown): string => writeSorted(isFixed ? parameters : pickSharedParameters(parameters));
     const here = show(cluster.parameters.raft);
     const there = show(terms.parameters);
     if (here === there) return null;

@@ -3,6 +3,7 @@
  * and the same parameters. If two processes differ, they exchange no messages, and the one that was
  * started later reports an error.
  */
+import { writeSorted } from "../../../../spec/values.ts";
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import { epochAt } from "../../first-epoch.ts";
 import type { Requirements } from "../../needs.ts";
@@ -13,7 +14,7 @@ import type { Kept } from "../kept.ts";
 import { differOnlyInNames } from "../named-parameters.ts";
 import type { Names } from "../names.ts";
 import { dependsOnOrder } from "../order.ts";
-import { canonical, difference, type Terms } from "../terms.ts";
+import { difference, type Terms } from "../terms.ts";
 import { findVoting, type Voting } from "../voting.ts";
 import { Change, Shrink } from "./change.ts";
 
@@ -116,7 +117,7 @@ export class Admission {
     const former = dependsOnOrder(this.#requirements, kept?.members ?? []) ? kept?.order : this.#shrink?.former;
     // With other voters, the old list would be a third group that can elect.
     const isSameVoting =
-      kept?.voting === undefined || canonical(kept.voting) === canonical(this.#findVoting(former ?? []));
+      kept?.voting === undefined || writeSorted(kept.voting) === writeSorted(this.#findVoting(former ?? []));
     const stays = this.#shrink?.isOver === false && former !== undefined && isSameVoting;
     if (!stays) this.#shrink = null;
     this.#order = stays ? former : this.#listed;
@@ -169,7 +170,7 @@ export class Admission {
     const isWrong = incarnation > other.incarnation && (what === "parameters" || !this.#isKnown);
     if (!isWrong) return { refusal, error: null };
     const shown = (terms: Pick<Terms, "members" | "parameters">): string =>
-      canonical(what === "members" ? terms.members.map((member) => this.#names.of(member)) : terms.parameters);
+      writeSorted(what === "members" ? terms.members.map((member) => this.#names.of(member)) : terms.parameters);
     const pair = { self: this.#names.of(this.#self), other: this.#names.of(other.id) };
     if (what === "parameters" && this.#readsNamesOtherwise(theirs))
       return { refusal, error: describeIgnoredNames(pair) };
@@ -186,7 +187,7 @@ export class Admission {
     if (ofLists === "other order" || members.join() !== this.#wanted.join())
       return this.#describeSplit("members", `${name}, which has another list of processes`);
     const voting = findVoting(this.#requirements, members, this.#fill(theirs.parameters));
-    if (canonical(voting) === canonical(this.#findVoting(members))) return null;
+    if (writeSorted(voting) === writeSorted(this.#findVoting(members))) return null;
     return this.#describeSplit("parameters", `${name}, which has other voters or quorums`);
   }
 
@@ -199,7 +200,7 @@ export class Admission {
   #readsNamesOtherwise({ parameters }: Terms): boolean {
     const ours = this.#fill(this.#parameters);
     const theirs = this.#fill(parameters);
-    return canonical(ours) !== canonical(theirs) && differOnlyInNames(ours, theirs, this.#names);
+    return writeSorted(ours) !== writeSorted(theirs) && differOnlyInNames(ours, theirs, this.#names);
   }
 
   #describeSplit(code: "members" | "parameters", whom: string): HostError {

@@ -14,9 +14,9 @@
  */
 
 import { isQuorum } from "../../../../spec/quorum.ts";
+import { writeSorted } from "../../../../spec/values.ts";
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import type { Kept } from "../kept.ts";
-import { canonical } from "../terms.ts";
 import { meetsEveryQuorum, type Voting } from "../voting.ts";
 
 export class Change {
@@ -47,7 +47,7 @@ export class Change {
     const lists = [...(kept.former ?? []), kept.members];
     const former = lists.filter((list) => list.join() !== members.join());
     const votings = [...(kept.formerVotings ?? []), ...(kept.voting === undefined ? [] : [kept.voting])];
-    const formerVotings = votings.filter((each) => canonical(each) !== canonical(voting));
+    const formerVotings = votings.filter((each) => writeSorted(each) !== writeSorted(voting));
     return former.length + formerVotings.length === 0 ? null : new Change(self, former, members, formerVotings);
   }
 

@@ -8,7 +8,7 @@ import type { Envelope, StepView } from "../../../../spec/world.ts";
 import { type Part, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
 import { addGetter } from "../../state-space/observations.ts";
 import type { Lens } from "../../state-space/predicates.ts";
-import { frozen, isEqual } from "../../util/canonical-json.ts";
+import { frozen, isExactCopy } from "../../util/canonical-json.ts";
 import type { Raising } from "./gaps.ts";
 
 /** What a value with epochs is. The value of a history variable belongs to that variable. */
@@ -80,10 +80,10 @@ type Reader = (copies: Map<Reader, unknown>) => unknown;
 
 /** Returns a reader of the value. It calls `onRead` as soon as a part is read that differs in `shifted`. */
 function watch(value: unknown, shifted: unknown, onRead: () => void): Reader {
-  if (isEqual(value, shifted)) return () => value;
+  if (isExactCopy(value, shifted)) return () => value;
   const isOpen = (one: unknown): one is Readonly<Record<string, unknown>> =>
     typeof one === "object" && one !== null && (Array.isArray(one) || isPlainObject(one));
-  if (!isOpen(value) || !isOpen(shifted) || !isEqual(Object.keys(value), Object.keys(shifted))) {
+  if (!isOpen(value) || !isOpen(shifted) || !isExactCopy(Object.keys(value), Object.keys(shifted))) {
     return () => {
       onRead();
       return value;

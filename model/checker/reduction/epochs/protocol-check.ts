@@ -11,7 +11,7 @@ import { findMeasure } from "../../semantics/measures.ts";
 import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
 import type { Part } from "../../state-space/epochs.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { canonical, frozen, isEqual } from "../../util/canonical-json.ts";
+import { canonical, frozen, isExactCopy } from "../../util/canonical-json.ts";
 import { InputError, ProtocolError, said, shown } from "../../util/errors.ts";
 import { alikeInAllEpochs, ascending, type Raising, type Trial } from "./gaps.ts";
 import { raiseLeadership } from "./lenses.ts";
@@ -152,7 +152,7 @@ export class EpochsCheck<V extends Vocabulary> {
         this.#raised("state", protocol.locals.value(result.local), by),
         ...effects.map((effect) => this.#raisedEffect(effect, by)),
       ];
-      if (isEqual(answered, expected) || canonical(answered) === canonical(expected)) continue;
+      if (isExactCopy(answered, expected) || canonical(answered) === canonical(expected)) continue;
       throw this.#error("step", by, [
         `process ${cluster.self} in the state ${shown(before)}`,
         `  at the event ${shown(event)}`,

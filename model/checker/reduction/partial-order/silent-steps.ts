@@ -5,6 +5,7 @@ import { transitionHeader } from "../../state-space/cells.ts";
 import type { LimitWatch } from "../../state-space/limits.ts";
 import type { OnSilentStep, SilentSteps } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
+import { haveSameEntries } from "../../util/int-arrays.ts";
 import { type Confluence, partitionBit } from "./confluence.ts";
 import type { Futures } from "./futures.ts";
 
@@ -53,7 +54,7 @@ export class ConfluentSteps<V extends Vocabulary> implements SilentSteps {
       }
       if (!this.#step(state, onStep)) return;
       this.#limits?.check(count);
-      if (count >= 1 && isEqual(state, this.#mark)) {
+      if (count >= 1 && haveSameEntries(state, this.#mark)) {
         this.#leaveCycle(state, onStep);
         return;
       }
@@ -135,14 +136,9 @@ export class ConfluentSteps<V extends Vocabulary> implements SilentSteps {
     do {
       this.#step(state, onStep);
       if (isLess(state, least)) least.set(state);
-    } while (!isEqual(state, start));
-    while (!isEqual(state, least)) this.#step(state, onStep);
+    } while (!haveSameEntries(state, start));
+    while (!haveSameEntries(state, least)) this.#step(state, onStep);
   }
-}
-
-function isEqual(a: Int32Array, b: Int32Array): boolean {
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
 
 function isLess(a: Int32Array, b: Int32Array): boolean {

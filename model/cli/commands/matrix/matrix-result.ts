@@ -4,7 +4,7 @@ import { type Entry, hasItsFault, hasPartOfItsFault, isSearched, isVariant } fro
 import { registry } from "../../../catalogue/registry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
-import { counted, listed } from "../../../output/text/words.ts";
+import { capitalize, counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
 import { labelResult, passedWithWarnings } from "../../report/result.ts";
@@ -76,11 +76,7 @@ const twoLeaders = "two leaders can damage your data";
 function joinResult(cause: string, alarms: string, table: Table): string {
   if (table.status === 1 || table.status === 2) return alarms === "" ? cause : cause.replace(/\.$/, `; ${alarms}.`);
   const first = [describeAllTerms(table), alarms].filter((part) => part !== "").join(", but ");
-  return first === "" ? cause : `${first}. ${capitalise(cause)}`;
-}
-
-function capitalise(text: string): string {
-  return `${text[0]!.toUpperCase()}${text.slice(1)}`;
+  return first === "" ? cause : `${first}. ${capitalize(cause)}`;
 }
 
 /** In how many rows the protocol's claims hold for all terms; empty if they do in none. */

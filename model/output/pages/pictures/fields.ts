@@ -1,6 +1,5 @@
 /** The fields of messages and states that a sequence diagram shows. */
-import { isDeepStrictEqual } from "node:util";
-import { findTag, toJson } from "../../../../spec/values.ts";
+import { findTag, isEqual, toJson } from "../../../../spec/values.ts";
 import { headingOf, inWords } from "../../text/values.ts";
 import { printable } from "../../text/words.ts";
 
@@ -34,7 +33,7 @@ export function listChanged(before: unknown, after: unknown): readonly string[] 
 }
 
 function compare(before: unknown, after: unknown, path: readonly string[]): readonly string[] {
-  if (isDeepStrictEqual(before, after)) return [];
+  if (isEqual(before, after)) return [];
   if (isRecord(before) && isRecord(after)) {
     // A new role explains why fields are gone, or have come empty.
     const isNewRole = before["role"] !== after["role"];

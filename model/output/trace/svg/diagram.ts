@@ -1,6 +1,6 @@
 /** Draws a trace as a sequence diagram: a single SVG file without external fonts, scripts or other resources. */
 
-import { isDeepStrictEqual } from "node:util";
+import { isEqual } from "../../../../spec/values.ts";
 import type { ProcessSnapshot, Trace } from "../../../checker/index.ts";
 import { actionInWords } from "../../text/actions.ts";
 import { counted, grouped, printable } from "../../text/words.ts";
@@ -148,7 +148,7 @@ function leadershipsOf({ trace }: CausalTrace, plan: Plan, colourOf: ColourOf): 
     if (actor === null) return [];
     const was = processIn(before, actor);
     const is = processIn(after, actor);
-    const isSame = was.status === "up" && isDeepStrictEqual(was.leadership, is.leadership);
+    const isSame = was.status === "up" && isEqual(was.leadership, is.leadership);
     if (is.status !== "up" || is.leadership.leader !== actor || isSame) return [];
     // Put the label on the side without an arriving message.
     const comesFromRight = "message" in action && plan.laneOf(action.from) >= plan.laneOf(actor);
