@@ -25,10 +25,15 @@ import type { Event } from "../../spec/event.ts";
 import type { Leadership, Protocol } from "../../spec/protocol.ts";
 import { toJson } from "../../spec/values.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
-import type { ByIds, LeadershipWith } from "./ids.ts";
+
+/** The leader and its epoch. `Id` is `string` if the ids are texts. */
+export interface LeadershipWith<Id> extends Omit<Leadership, "leader"> {
+  /** The leader: the process itself if it leads, `null` if it knows none. */
+  readonly leader: Id | null;
+}
 
 /** The state of the interpreter for one process: plain data. */
-export interface Hosted<V extends Vocabulary = Vocabulary, Id = ProcessId> {
+export interface Hosted<V extends Vocabulary = Vocabulary, Id extends ProcessId | string = ProcessId> {
   /** The number of this boot: an integer, greater than that of any earlier boot of the process. */
   readonly incarnation: number;
   readonly state: V["State"];
@@ -44,7 +49,7 @@ export interface Hosted<V extends Vocabulary = Vocabulary, Id = ProcessId> {
   /** How often timers have been set so far. */
   readonly armings: number;
   /** The latest known incarnation of each other process. */
-  readonly known: ByIds<Id, Readonly<Record<ProcessId, number>>, Readonly<Record<string, number>>>;
+  readonly known: Readonly<Record<Id, number>>;
   /** The leadership that the host was told last. */
   readonly told: LeadershipWith<Id>;
 }
@@ -153,7 +158,10 @@ export type Command<V extends Vocabulary = Vocabulary, Id = ProcessId> =
 export type Refusal = "for another incarnation" | "from an older incarnation";
 
 /** The result for an input: the new state of the interpreter, and the commands for the host, in order. */
-export type Turn<V extends Vocabulary = Vocabulary, Id = ProcessId> = readonly [Hosted<V, Id>, ...Command<V, Id>[]];
+export type Turn<V extends Vocabulary = Vocabulary, Id extends ProcessId | string = ProcessId> = readonly [
+  Hosted<V, Id>,
+  ...Command<V, Id>[],
+];
 
 /**
  * Boots a process and lets it take its start step.

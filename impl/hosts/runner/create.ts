@@ -1,6 +1,5 @@
-import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import type { ByIds } from "../ids.ts";
-import type { NamedRequest, NamedRunnerOptions, RunnerOptionsWith } from "./named.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { NamedRequest, NamedRunnerOptions } from "./named.ts";
 import { type RunnerOptions, readSettings } from "./options.ts";
 import { RunningProcess } from "./process.ts";
 
@@ -37,7 +36,6 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * If the protocol needs one order, the runner ignores a process with another list, and warns. At its first start, it
  * waits up to two ticks for the lists of the others. If the protocol needs every message, another list only warns.
  *
- * @typeParam Id - `string` if the ids are texts, such as `"web-0"`. TypeScript infers it from `cluster.self`.
  * @throws {@link HostError} with the code `option` if an option is wrong, and a RangeError if the algorithm cannot work
  * with the cluster
  *
@@ -62,9 +60,13 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * onText(runner.receive);
  * ```
  */
-export function createRunner<V extends Vocabulary, Id extends NonNullable<unknown> = ProcessId>(
-  options: RunnerOptionsWith<V, Id>,
-): ByIds<Id, Runner<V>, NamedRunner<V>>;
+export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V>;
+/**
+ * The same, if the ids are texts such as `"web-0"`.
+ *
+ * @typeParam _Id - selects this signature if you write the type arguments, as in `createRunner<Raft, string>`
+ */
+export function createRunner<V extends Vocabulary, _Id extends string>(options: NamedRunnerOptions<V>): NamedRunner<V>;
 export function createRunner(options: RunnerOptions | NamedRunnerOptions): Runner {
   const running = new RunningProcess(readSettings(options as RunnerOptions));
   return {

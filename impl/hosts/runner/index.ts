@@ -7,21 +7,30 @@
  * @module interregnum/hosts/runner
  */
 export { HostError } from "../error.ts";
-export type { ByIds, IdOf, LeadershipWith, NamedLeadership } from "../ids.ts";
-export type { Arrival, Ask, Command, Hosted, Input, Meeting, Occurrence, Ring, Turn, Written } from "../interpreter.ts";
+export type {
+  Arrival,
+  Ask,
+  Command,
+  Hosted,
+  Input,
+  LeadershipWith,
+  Meeting,
+  Occurrence,
+  Ring,
+  Turn,
+  Written,
+} from "../interpreter.ts";
 export type { WithNames } from "../parameter-names.ts";
 export { createRunner, type NamedRunner, type Runner } from "./create.ts";
 export type {
-  ClusterWith,
-  InputWith,
   NamedCluster,
   NamedCommand,
   NamedHosted,
   NamedInput,
+  NamedLeadership,
   NamedRequest,
   NamedRunnerOptions,
   NamedTurn,
-  RunnerOptionsWith,
 } from "./named.ts";
 export type { RunnerClock, RunnerOptions, RunnerStorage } from "./options.ts";
 export { boot, feed } from "./pure.ts";

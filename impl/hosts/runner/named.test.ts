@@ -18,6 +18,7 @@ import {
   type NamedInput,
   type NamedRunner,
   type NamedTurn,
+  type Runner,
 } from "./index.ts";
 
 const storage = { load: () => null, save() {} };
@@ -140,6 +141,23 @@ test("The log of Raft commits with boot and feed", () => {
   const { told, state } = hosted.get("web-b")!;
   expectTypeOf(told.leader).toEqualTypeOf<string | null>();
   expect([told.leader, state.commitIndex]).toEqual(["web-b", 2]);
+});
+
+test("The types give numbers to the callbacks, also if the cluster has no type", async () => {
+  const cluster = { self: 1, processes: [1, 2, 3] };
+  const runners = [
+    createRunner({ protocol: raft, cluster, storage, send: (to) => expectTypeOf(to).toEqualTypeOf<number>() }),
+    createRunner<Raft>({ protocol: raft, cluster, storage, send: (to) => expectTypeOf(to).toEqualTypeOf<number>() }),
+    createRunner({
+      protocol: raft,
+      cluster: JSON.parse(JSON.stringify(cluster)),
+      storage,
+      send: (to) => expectTypeOf(to).toEqualTypeOf<number>(),
+      onLeader: ({ leader }) => expectTypeOf(leader).toEqualTypeOf<number | null>(),
+    }),
+  ];
+  expectTypeOf(runners).toEqualTypeOf<Runner<Raft>[]>();
+  await Promise.all(runners.map((runner) => runner.stop()));
 });
 
 test("The types give texts to the callbacks, and refuse a mixture", async () => {

@@ -2,12 +2,11 @@
 
 import { type Field, nullOr, processName } from "../../../spec/messages.ts";
 import type { PartialCluster, Protocol } from "../../../spec/protocol.ts";
-import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import type { IdOf } from "../ids.ts";
+import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Hosted, Input, Turn } from "../interpreter.ts";
 import * as interpreter from "../interpreter.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
-import type { ClusterWith, InputWith, NamedTurn } from "./named.ts";
+import type { NamedCluster, NamedHosted, NamedInput, NamedTurn } from "./named.ts";
 
 /**
  * Starts a process, for the first time or after it has lost its state.
@@ -16,7 +15,6 @@ import type { ClusterWith, InputWith, NamedTurn } from "./named.ts";
  * It is pure, and returns the state as plain data, followed by commands. Carry out the commands in order, and give
  * all that happens afterwards to {@link feed}. The commands always end with a `write`.
  *
- * @typeParam Id - `string` if the ids are texts, such as `"web-0"`. TypeScript infers it from `cluster.self`.
  * @param incarnation - the number of this start: an integer, greater than at any earlier start of the process
  * @param durable - the value of the last `write`; leave it out at the first start
  * @throws HostError `option` if an argument is wrong
@@ -31,12 +29,23 @@ import type { ClusterWith, InputWith, NamedTurn } from "./named.ts";
  * commands.at(-1)?.type; // "write"
  * ```
  */
-export function boot<V extends Vocabulary, Id extends NonNullable<unknown> = ProcessId>(
+export function boot<V extends Vocabulary>(
   protocol: Protocol<V>,
-  cluster: ClusterWith<NoInfer<V>, Id>,
+  cluster: NoInfer<PartialCluster<V>>,
   incarnation: number,
   durable?: V["Durable"],
-): Turn<V, IdOf<Id>>;
+): Turn<V>;
+/**
+ * The same, if the ids are texts such as `"web-0"`.
+ *
+ * @typeParam _Id - selects this signature if you write the type arguments, as in `boot<Raft, string>`
+ */
+export function boot<V extends Vocabulary, _Id extends string>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<NamedCluster<V>>,
+  incarnation: number,
+  durable?: V["Durable"],
+): NamedTurn<V>;
 export function boot(protocol: Protocol, cluster: object, incarnation: number, durable?: unknown): Turn | NamedTurn {
   if (!Number.isSafeInteger(incarnation)) {
     const remedy = "Give 1 at the first start, and a greater integer at each later start.";
@@ -59,7 +68,6 @@ export function boot(protocol: Protocol, cluster: object, incarnation: number, d
  * @remarks
  * It is pure, and returns the next state, followed by commands. Inputs that come during a write wait in the state.
  *
- * @typeParam Id - `string` if the ids are texts, such as `"web-0"`. TypeScript infers it from `cluster.self`.
  * @param hosted - the state that `boot` or `feed` has returned last
  * @throws HostError `option` if an argument is wrong
  *
@@ -74,12 +82,23 @@ export function boot(protocol: Protocol, cluster: object, incarnation: number, d
  * command; // { type: "arm", timer: "election", arming: 1 }
  * ```
  */
-export function feed<V extends Vocabulary, Id extends NonNullable<unknown> = ProcessId>(
+export function feed<V extends Vocabulary>(
   protocol: Protocol<V>,
-  cluster: ClusterWith<NoInfer<V>, Id>,
-  hosted: NoInfer<Hosted<V, IdOf<Id>>>,
-  input: NoInfer<InputWith<V, Id>>,
-): Turn<V, IdOf<Id>>;
+  cluster: NoInfer<PartialCluster<V>>,
+  hosted: NoInfer<Hosted<V>>,
+  input: NoInfer<Input<V>>,
+): Turn<V>;
+/**
+ * The same, if the ids are texts such as `"web-0"`.
+ *
+ * @typeParam _Id - selects this signature if you write the type arguments, as in `feed<Raft, string>`
+ */
+export function feed<V extends Vocabulary, _Id extends string>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<NamedCluster<V>>,
+  hosted: NoInfer<NamedHosted<V>>,
+  input: NoInfer<NamedInput<V>>,
+): NamedTurn<V>;
 export function feed(protocol: Protocol, cluster: object, state: object, given: object): Turn | NamedTurn {
   // The interpreter only passes ids on, so it takes texts as it takes numbers.
   const hosted = state as Hosted;
