@@ -29,7 +29,7 @@ export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
   /** The seed: an integer of at least 0, 0 by default. The same seed gives the same run. */
   readonly seed?: number;
   /** The parameters; those of the model by default. Our algorithms and their copies also take only some of them. */
-  readonly parameters?: V["Parameters"];
+  readonly parameters?: NoInfer<V["Parameters"] | Partial<V["Parameters"]>>;
   /**
    * The shortest and the longest time that a message takes, in ticks: more than 0, and no more than
    * the algorithm's timers allow; from 0.05 to 0.25 by default.
@@ -238,13 +238,6 @@ recogniseCopies(MemoryCluster, "MemoryCluster");
  * cluster.leaders.length; // 1
  * ```
  */
-export function createMemoryCluster<V extends Vocabulary>(
-  given:
-    | MemoryOptions<V>
-    | (Omit<MemoryOptions<V>, "parameters"> & { readonly parameters: NoInfer<Partial<V["Parameters"]>> }),
-): MemoryCluster;
-// Types that are derived from a function have its last signature, so the released one stays last.
-export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster;
 export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
   const caller: Caller = { name: "createMemoryCluster", fail: (message) => new RangeError(message) };
   const options = readOptions(given, kinds, caller);

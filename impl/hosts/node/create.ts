@@ -4,7 +4,7 @@ import { readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
 import { describeCaller, errorsOf } from "../portable/error.ts";
-import { checkOption, checkOptions, type GivenOptions, type WithModelDefaults } from "../portable/options.ts";
+import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
 import type { DefaultParameters } from "../portable/parameters.ts";
 import { createFileStorage } from "./file-storage.ts";
 import { waitForUnlock } from "./lock.ts";
@@ -65,10 +65,6 @@ export interface DefaultElectorOptions
  */
 export function createElector(options: DefaultElectorOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;
-export function createElector<V extends Vocabulary>(
-  options: WithModelDefaults<NamedElectorOptions<V>, V>,
-): Promise<Elector>;
-export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));
   const { processes, dataDir, logDir, logBytesMost } = given;

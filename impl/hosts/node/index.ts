@@ -27,7 +27,7 @@ export { Elector } from "../portable/elector.ts";
 export { HostError } from "../portable/error.ts";
 export type { FrameRefusal } from "../portable/frames.ts";
 export { numberOf } from "../portable/names.ts";
-export type { CommonOptions, WithModelDefaults } from "../portable/options.ts";
+export type { CommonOptions } from "../portable/options.ts";
 export type { DefaultParameters } from "../portable/parameters.ts";
 export type { WarningOptions } from "../warnings.ts";
 export { createElector, type DefaultElectorOptions, type NamedElectorOptions } from "./create.ts";

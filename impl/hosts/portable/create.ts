@@ -4,14 +4,7 @@ import { type Kind, readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "./elector.ts";
 import { describeCaller } from "./error.ts";
-import {
-  type CommonOptions,
-  checkOption,
-  checkOptions,
-  commonKinds,
-  type GivenOptions,
-  type WithModelDefaults,
-} from "./options.ts";
+import { type CommonOptions, checkOption, checkOptions, commonKinds, type GivenOptions } from "./options.ts";
 import type { DefaultParameters } from "./parameters.ts";
 import type { Storage } from "./storage.ts";
 import { StoredLog } from "./stored-log.ts";
@@ -73,9 +66,6 @@ const kinds: Readonly<Record<keyof PortableOptions<Vocabulary>, Kind>> = {
  * ```
  */
 export function createElector(options: DefaultPortableOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
-export function createElector<V extends Vocabulary>(
-  options: WithModelDefaults<PortableOptions<V>, V>,
-): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: PortableOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultPortableOptions | PortableOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));

@@ -25,7 +25,7 @@ export { createElector, type DefaultPortableOptions, type PortableOptions } from
 export { Elector } from "./elector.ts";
 export { HostError } from "./error.ts";
 export { numberOf } from "./names.ts";
-export type { CommonOptions, WithModelDefaults } from "./options.ts";
+export type { CommonOptions } from "./options.ts";
 export { type Messages, overMessages } from "./over-messages.ts";
 export type { DefaultParameters } from "./parameters.ts";
 export { overPorts, type Port } from "./ports.ts";

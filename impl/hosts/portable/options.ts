@@ -34,7 +34,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * log needs a host that applies it.
    * @defaultValue the `isMessage` of the model
    */
-  readonly isMessage: MessageTest<V>;
+  readonly isMessage?: MessageTest<V>;
   /**
    * The time between two heartbeats, in milliseconds above 0. It must be several times as long as a message and a write
    * take. Give all processes the same tick, and stop them all to change it.
@@ -58,7 +58,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * `numberOf`.
    * @defaultValue those of its model
    */
-  readonly parameters?: V["Parameters"];
+  readonly parameters?: NoInfer<V["Parameters"] | WithNames<Partial<V["Parameters"]>>>;
   /**
    * The lowest epoch: a whole number from 0. It is ignored, with a warning, if the algorithm cannot begin there.
    *
@@ -96,12 +96,6 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   readonly onError?: (error: unknown) => void;
 }
 
-/** The same options, in which `isMessage` and parameters may be left out, and `parameters` may have names of processes. */
-export type WithModelDefaults<Options, V extends Vocabulary> = Omit<Options, "isMessage" | "parameters"> & {
-  readonly isMessage?: MessageTest<V>;
-  readonly parameters?: NoInfer<V["Parameters"] | WithNames<Partial<V["Parameters"]>>>;
-};
-
 /** The types of the options. `id` is a number or a name. */
 export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id" | "processes", Kind>> = {
   id: "unknown",
@@ -128,7 +122,7 @@ export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
 
 /** The checked options. */
 export interface Checked {
-  readonly options: CommonOptions<Vocabulary>;
+  readonly options: CommonOptions<Vocabulary> & { readonly isMessage: MessageTest };
   readonly id: ProcessId;
   readonly cluster: string;
   /** All processes: numbers in ascending order, and then names as they were listed. */
