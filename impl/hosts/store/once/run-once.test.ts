@@ -1,13 +1,12 @@
 /** `runOnce` and `askToResign` over a store in memory, on a clock that the test advances. */
 import { hostname } from "node:os";
-import { afterEach, beforeEach, expect, expectTypeOf, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../../test/stores/servers/memory.ts";
 import {
   askToResign,
   createStoreElector,
   type JobRun,
   type RunOnceOptions,
-  type RunOnceResult,
   readLastRun,
   runOnce,
   type Store,
@@ -82,8 +81,7 @@ test("One call runs a slot, although clocks differ. Neither a later call nor an 
   ]);
 });
 
-test("A program can make a result without a reason, and gets one with a reason", async () => {
-  expectTypeOf<{ hasRun: false }>().toExtend<RunOnceResult<number>>();
+test("The result of a call that has not run has a reason, also in its type", async () => {
   const job = { store: memory, name: "typed", at };
   await runOnce(job, () => 1);
   const result = await runOnce(job, () => 1);

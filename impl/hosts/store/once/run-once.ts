@@ -50,20 +50,9 @@ export type RunOnceResult<Value> =
     }
   | {
       readonly hasRun: false;
-      /** How the run of another call for this slot stands; `too-old` if a later slot has begun. `runOnce` always gives it. */
-      readonly reason?: Reason;
+      /** How the run of another call for this slot stands; `too-old` if a later slot has begun. */
+      readonly reason: "done" | "running" | "failed" | "too-old";
     };
-
-/** @inline */
-type Reason = "done" | "running" | "failed" | "too-old";
-
-/**
- * A program's own result may lack the reason, but that of `runOnce` has it.
- *
- * @inline
- */
-export type FullResult<Value> = RunOnceResult<Value> &
-  ({ readonly hasRun: true } | { readonly hasRun: false; readonly reason: Reason });
 
 /** In ticks, as in an election. */
 const tenureTicks = 4;
@@ -100,7 +89,7 @@ const [reserveTicks, mostReserveMs] = [12, 600_000];
 export async function runOnce<Value>(
   options: RunOnceOptions,
   work: (run: JobRun) => Value | PromiseLike<Value>,
-): Promise<FullResult<Value>> {
+): Promise<RunOnceResult<Value>> {
   const settings = checkOnceOptions(options, work);
   settings.signal?.throwIfAborted();
   return new Promise((resolve, reject) => new OnceRunner(settings, work, resolve, reject).begin());
@@ -121,7 +110,7 @@ export function runTurn<Value>(
   settings: OnceSettings,
   turn: Turn,
   work: (run: JobRun) => Value | PromiseLike<Value>,
-): Promise<FullResult<Value>> {
+): Promise<RunOnceResult<Value>> {
   return new Promise((resolve, reject) => new OnceRunner(settings, work, resolve, reject).beginTurn(turn));
 }
 
@@ -134,7 +123,7 @@ interface Tenure {
 class OnceRunner<Value> {
   readonly #settings: OnceSettings;
   readonly #work: (run: JobRun) => Value | PromiseLike<Value>;
-  readonly #resolve: (result: FullResult<Value>) => void;
+  readonly #resolve: (result: RunOnceResult<Value>) => void;
   readonly #reject: (error: unknown) => void;
   readonly #key: string;
   readonly #questions: Questions;
@@ -164,7 +153,7 @@ class OnceRunner<Value> {
   constructor(
     settings: OnceSettings,
     work: (run: JobRun) => Value | PromiseLike<Value>,
-    resolve: (result: FullResult<Value>) => void,
+    resolve: (result: RunOnceResult<Value>) => void,
     reject: (error: unknown) => void,
   ) {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];

@@ -29,11 +29,8 @@ import { listenForAbort } from "./shared-signal.ts";
 export interface ScheduledRun extends JobRun {
   /** The slot: the scheduled time, also if the run is late or repeated. */
   readonly at: Date;
-  /**
-   * Which attempt of this slot it is, from 1. The work always gets it. It is optional only because test doubles for
-   * version 0.4.0 leave it out, so write `({ attempt = 1 })` in TypeScript.
-   */
-  readonly attempt?: number;
+  /** Which attempt of this slot it is, from 1. */
+  readonly attempt: number;
   /** Aborts when another run may begin soon, or after `maxRunMs`. */
   readonly signal: AbortSignal;
 }
@@ -59,7 +56,7 @@ const mostSleepMs = 3_600_000;
 
 export class ScheduleRunner<Value> {
   readonly #settings: ScheduleSettings;
-  readonly #work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>;
+  readonly #work: (run: ScheduledRun) => Value | PromiseLike<Value>;
   /** Whether it stays for all slots, and so outlasts every outage. */
   readonly #stays: boolean;
   readonly #questions: Questions;
@@ -74,11 +71,7 @@ export class ScheduleRunner<Value> {
   #isClosed = false;
   #wake: () => void = () => {};
 
-  constructor(
-    settings: ScheduleSettings,
-    work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>,
-    stays: boolean,
-  ) {
+  constructor(settings: ScheduleSettings, work: (run: ScheduledRun) => Value | PromiseLike<Value>, stays: boolean) {
     const { store, name, tickMs, calendar, catchUp, retry, signal } = settings;
     const ownSlot = stays ? calendar.next(Date.now() - 1) : findSlot(calendar, Date.now());
     this.#settings = settings;

@@ -1,6 +1,6 @@
 /** A job that states its schedule. */
 import { nobody } from "../once/job-record.ts";
-import type { FullResult } from "../once/run-once.ts";
+import type { RunOnceResult } from "../once/run-once.ts";
 import { checkSchedule, type ScheduledJob, type ScheduleSettings } from "./options.ts";
 import { findSlot } from "./plan.ts";
 import { type Ending, type Look, type ScheduledRun, ScheduleRunner } from "./runner.ts";
@@ -67,12 +67,12 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
 export async function runDue<Value>(
   job: ScheduledJob,
   work: (run: ScheduledRun) => Value | PromiseLike<Value>,
-): Promise<FullResult<Value>> {
+): Promise<RunOnceResult<Value>> {
   const settings = checkSchedule(job, work, "runDue");
   const runner = new ScheduleRunner(settings, work, false);
   // A slot that always fails must not hold up the later ones, so errors wait until the end.
   const errors: unknown[] = [];
-  let result: FullResult<Value> | undefined;
+  let result: RunOnceResult<Value> | undefined;
   try {
     let ending: Ending<Value> | null = null;
     while (ending === null || ending.slot < runner.ownSlot) {
@@ -102,7 +102,7 @@ function isSettled({ calendar, retry }: ScheduleSettings, { action, open, record
   return "slot" in action ? action.slot > slot : action.type === "sleep";
 }
 
-function describeSkip({ calendar }: ScheduleSettings, { record }: Look, slot: number): FullResult<never> {
+function describeSkip({ calendar }: ScheduleSettings, { record }: Look, slot: number): RunOnceResult<never> {
   const hasBegun = record !== null && record.runner !== nobody && findSlot(calendar, record.slot) === slot;
   return { hasRun: false, reason: hasBegun ? record.status : "too-old" };
 }

@@ -1,11 +1,5 @@
-import { afterEach, beforeEach, describe, expect, expectTypeOf, test, vi } from "vitest";
-import {
-  readLastRun,
-  type runDue,
-  type runOnSchedule,
-  type ScheduledJob,
-  type ScheduledRun,
-} from "../../store/index.ts";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { readLastRun, type ScheduledJob, type ScheduledRun } from "../../store/index.ts";
 import { june, passUntil, Service, sleep } from "./service.ts";
 
 let service: Service;
@@ -170,12 +164,6 @@ test("runDue never sleeps, and throws until the attempts are used up", async () 
   service.ask({ retries: 4, retryDelayMs: 0 });
   await passUntil("01T03:06");
   expect(service.completed).toEqual(["01T03:00"]);
-});
-
-test("A test double for 0.4.0 compiles, although it gives the work no attempt", () => {
-  type Earlier = Omit<ScheduledRun, "attempt">;
-  expectTypeOf<Earlier>().toExtend<Parameters<Parameters<typeof runDue>[1]>[0]>();
-  expectTypeOf<Earlier>().toExtend<Parameters<Parameters<typeof runOnSchedule>[1]>[0]>();
 });
 
 test("Calls of runDue at the same time use one attempt", async () => {

@@ -28,7 +28,7 @@ const { store } = await storeKinds.find(({ name }) => name === kind)!.open(port,
 const onWarning = ({ message }: Error): void => log({ type: "warning", message });
 const job = { store, name: "fees", cron: "* * * * * *", tickMs: 250, onError() {}, onWarning, ...options };
 process.send?.("started");
-await runOnSchedule({ ...job, signal: stopping.signal }, async ({ at, attempt = 1, epoch, signal }) => {
+await runOnSchedule({ ...job, signal: stopping.signal }, async ({ at, attempt, epoch, signal }) => {
   const run = { slot: at.getTime(), epoch, pid: process.pid };
   log({ type: "begin", ...run });
   signal.addEventListener("abort", () => log({ type: "abort", ...run }));
