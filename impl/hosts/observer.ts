@@ -83,13 +83,20 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
     return new Promise((resolve) => void this.#waiting.add(resolve));
   }
 
-  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. `isSelf` is always `false`. */
+  /** Waits until a leader is known, and calls `call` once with it: see `Participant`. `isSelf` is always `false`. */
   withLeader<Result>(
     call: (leader: Leader<Signal>) => Result,
     options?: CallOptions<Signal>,
   ): Promise<Awaited<Result>> {
     return this.#calls.run(call, options);
   }
+
+  /** Always `false`, also after you have assigned `true`: an observer never competes for the lead. */
+  get mayLead(): boolean {
+    return false;
+  }
+
+  set mayLead(_mayLead: boolean) {}
 
   /** Never runs `work`. The promise is fulfilled when this observer is closed. */
   lead(_work: Work<Signal>): Promise<void> {

@@ -161,6 +161,8 @@ describe("an observer", () => {
     const { cluster } = led();
     const observer = cluster.observe();
     const participant: Participant<AbortSignal> = observer;
+    participant.mayLead = true;
+    expect(participant.mayLead).toBe(false);
     let isOver = false;
     void participant.lead(() => expect.unreachable("an observer has no work")).then(() => (isOver = true));
     expect([participant.reign, await participant.whenLeader()]).toEqual([null, null]);

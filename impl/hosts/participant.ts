@@ -55,7 +55,7 @@ export interface ReignWithEpoch<Signal> extends Reign<Signal> {
 /** The work of the leader: see `Participant.lead`. */
 export type Work<Signal, Own extends Reign<Signal> = Reign<Signal>> = (reign: Own) => unknown;
 
-/** One process of an election. `Signal` is the runtime's AbortSignal. */
+/** The elector or the observer of any host. `Signal` is the runtime's AbortSignal. */
 export interface Participant<Signal> {
   /** The leader as this process knows it, and its epoch. */
   readonly leadership: Leadership;
@@ -120,28 +120,6 @@ export interface Participant<Signal> {
    * the work itself calls `close`, it is fulfilled at once, and the process leaves when the work has ended
    */
   close(): Promise<void> | void;
-}
-
-/** The leader, as a call of `withLeader` gets it. */
-export interface Leader<Signal> {
-  /** Its label over a store, its name between processes, and its number as text among tabs and in memory. */
-  readonly name: string;
-  /** The epoch of its reign. Absent if the algorithm has no epochs. */
-  readonly epoch?: number;
-  /** Whether this process is the leader, and has the reign. */
-  readonly isSelf: boolean;
-  /** Aborts during the call if this process learns that the reign has ended, is closed, or the caller's signal aborts. */
-  readonly signal: Signal;
-}
-
-/** The options of `withLeader`. */
-export interface CallOptions<Signal> {
-  /** Ends the wait for a leader, and aborts the signal of the call. Without it, the wait has no limit. */
-  readonly signal?: Signal | undefined;
-}
-
-/** The elector of any host. An observer, or your own `Participant`, need not have these further members. */
-export interface FullParticipant<Signal> extends Participant<Signal> {
   /**
    * Whether this process competes for the lead. While it is `false`, the process follows and votes, but has no reign.
    *
@@ -164,4 +142,25 @@ export interface FullParticipant<Signal> extends Participant<Signal> {
    * a HostError `closed`, `work-stuck` or `option`
    */
   withLeader<Result>(call: (leader: Leader<Signal>) => Result, options?: CallOptions<Signal>): Promise<Awaited<Result>>;
+}
+
+/** Another name for {@link Participant}. */
+export type FullParticipant<Signal> = Participant<Signal>;
+
+/** The leader, as a call of `withLeader` gets it. */
+export interface Leader<Signal> {
+  /** Its label over a store, its name between processes, and its number as text among tabs and in memory. */
+  readonly name: string;
+  /** The epoch of its reign. Absent if the algorithm has no epochs. */
+  readonly epoch?: number;
+  /** Whether this process is the leader, and has the reign. */
+  readonly isSelf: boolean;
+  /** Aborts during the call if this process learns that the reign has ended, is closed, or the caller's signal aborts. */
+  readonly signal: Signal;
+}
+
+/** The options of `withLeader`. */
+export interface CallOptions<Signal> {
+  /** Ends the wait for a leader, and aborts the signal of the call. Without it, the wait has no limit. */
+  readonly signal?: Signal | undefined;
 }

@@ -9,7 +9,7 @@ import { findProtocolMistake } from "../given-algorithm.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, Leader, Participant, ReignWithEpoch, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { demandBrowser, findLocks, reportUnhandled } from "./globals.ts";
@@ -66,7 +66,7 @@ const retryMs: readonly number[] = [100, 200, 400, 800];
 const closingErrors = ["AbortError", "InvalidStateError", "UnknownError"];
 
 /** One tab of an election. */
-export class TabElector extends Closable implements FullParticipant<AbortSignal> {
+export class TabElector extends Closable implements Participant<AbortSignal> {
   readonly #options: Required<TabElectorOptions>;
   readonly #announcer: Announcer<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #lifecycle: Lifecycle<AbortSignal, ReignWithEpoch<AbortSignal>>;
@@ -202,7 +202,7 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
     return this.#lifecycle.lead(work);
   }
 
-  /** Whether this tab competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  /** Whether this tab competes for the lead. A leader resigns if you set it to `false`: see `Participant`. */
   get mayLead(): boolean {
     return this.#lifecycle.mayLead;
   }
@@ -213,7 +213,7 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
     if (this.mayLead && !before) this.#asksAfterRelease = this.#lifecycle.isDraining;
   }
 
-  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  /** Waits until a leader is known, and calls `call` once with it: see `Participant`. */
   withLeader<Result>(
     call: (leader: Leader<AbortSignal> & ReignWithEpoch<AbortSignal>) => Result,
     options?: CallOptions<AbortSignal>,

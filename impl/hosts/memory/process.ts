@@ -12,7 +12,7 @@ import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, ty
 import { formatMetrics, Meter } from "../metrics.ts";
 import { explainLack, findRequirements, type Requirements } from "../needs.ts";
 import { pace } from "../pacing.ts";
-import type { CallOptions, ElectionEvents, FullParticipant, Leader, Reign, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, Leader, Participant, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
 import { givesUpLead, transferTicks } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
@@ -55,7 +55,7 @@ export interface Shared {
  * A process of a cluster in memory. Tests can use it like any other participant, and can also
  * crash, pause or restart it.
  */
-export class MemoryProcess extends Closable implements FullParticipant<AbortSignal> {
+export class MemoryProcess extends Closable implements Participant<AbortSignal> {
   readonly id: ProcessId;
   readonly #algorithm: Pick<Model, "protocol" | "epochs">;
   readonly #protocol: Protocol;
@@ -205,7 +205,7 @@ export class MemoryProcess extends Closable implements FullParticipant<AbortSign
     return this.#lifecycle.lead(work);
   }
 
-  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `Participant`. */
   get mayLead(): boolean {
     return this.#lifecycle.mayLead;
   }
@@ -214,7 +214,7 @@ export class MemoryProcess extends Closable implements FullParticipant<AbortSign
     this.#lifecycle.mayLead = mayLead;
   }
 
-  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  /** Waits until a leader is known, and calls `call` once with it: see `Participant`. */
   withLeader<Result>(
     call: (leader: Leader<AbortSignal>) => Result,
     options?: CallOptions<AbortSignal>,

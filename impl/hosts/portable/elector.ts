@@ -4,7 +4,7 @@ import type { Announcer } from "../announcer.ts";
 import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { CallOptions, ElectionEvents, FullParticipant, Leader, Reign, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, Leader, Participant, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
 import { errorsOf } from "./error.ts";
 import { Member } from "./member.ts";
@@ -17,7 +17,7 @@ import { hostTime } from "./time.ts";
 /** One process of an election. `Own` is `ReignWithEpoch` for the default algorithm. */
 export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
   extends Closable
-  implements FullParticipant<AbortSignal>
+  implements Participant<AbortSignal>
 {
   readonly id: ProcessId;
   readonly #announcer: Announcer<AbortSignal, Own>;
@@ -129,7 +129,7 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#member.lifecycle.lead(work as Work<AbortSignal>);
   }
 
-  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `Participant`. */
   get mayLead(): boolean {
     return this.#member.lifecycle.mayLead;
   }
@@ -138,7 +138,7 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     this.#member.setMayLead(mayLead);
   }
 
-  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  /** Waits until a leader is known, and calls `call` once with it: see `Participant`. */
   withLeader<Result>(
     call: (leader: Leader<AbortSignal> & Own) => Result,
     options?: CallOptions<AbortSignal>,

@@ -13,7 +13,7 @@ import { Closable } from "../closable.ts";
 import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, Leader, Participant, ReignWithEpoch, Work } from "../participant.ts";
 import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, type Naming, numberOf, resignMark, storeId } from "./identity.ts";
@@ -30,7 +30,7 @@ const none = "";
 const versionsOfProof = 3;
 
 /** One process of an election over a store. */
-export class StoreElector extends Closable implements FullParticipant<AbortSignal> {
+export class StoreElector extends Closable implements Participant<AbortSignal> {
   /** The name of this process in the store: its label and a random part. No other process has it. */
   readonly identity: string;
   readonly #id: ProcessId;
@@ -214,7 +214,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     return this.#lifecycle.lead(work);
   }
 
-  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `Participant`. */
   get mayLead(): boolean {
     return this.#lifecycle.mayLead;
   }
@@ -225,7 +225,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     if (this.mayLead && !before) this.#wake();
   }
 
-  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  /** Waits until a leader is known, and calls `call` once with it: see `Participant`. */
   withLeader<Result>(
     call: (leader: Leader<AbortSignal> & ReignWithEpoch<AbortSignal>) => Result,
     options?: CallOptions<AbortSignal>,

@@ -7,13 +7,13 @@ import { raftProductionModel } from "../../../algorithms/raft-production/model.t
 import { createTabElector } from "../../browser/index.ts";
 import { createMemoryCluster } from "../../memory/index.ts";
 import { createElector } from "../../node/index.ts";
-import type { FullParticipant } from "../../participant.ts";
+import type { Participant } from "../../participant.ts";
 import { createStoreElector } from "../../store/index.ts";
 import { pageWith } from "../page.ts";
 import { freePorts } from "../ports.ts";
 import { Memory } from "../stores/servers/memory.ts";
 
-export type Member = FullParticipant<AbortSignal> & {
+export type Member = Participant<AbortSignal> & {
   readonly metrics: string;
   readonly isLive: boolean;
   readonly isHealthy: boolean;

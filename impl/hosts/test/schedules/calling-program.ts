@@ -1,6 +1,6 @@
 /** A program for the scheduler that also turns `mayLead`, and always has a call of `withLeader` open. */
 import type { Contender, Self } from "../../../../model/testing/index.ts";
-import type { FullParticipant, Leader } from "../../participant.ts";
+import type { Leader, Participant } from "../../participant.ts";
 import { graceMs, Program, tickMs, type Witness } from "./program.ts";
 
 export const callClaims = {
@@ -30,7 +30,7 @@ export class CallingProgram extends Program {
     return super.isWorking || this.#call?.isSelf === true;
   }
 
-  override start(elector: FullParticipant<AbortSignal>, findLeftover: () => string | null): Contender {
+  override start(elector: Participant<AbortSignal>, findLeftover: () => string | null): Contender {
     const self = this.#self;
     // Process 1 never may lead. Over a store, its first write may be under way already.
     elector.mayLead = self.id !== 1;
@@ -57,7 +57,7 @@ export class CallingProgram extends Program {
     };
   }
 
-  #forbidForAWhile(elector: FullParticipant<AbortSignal>): void {
+  #forbidForAWhile(elector: Participant<AbortSignal>): void {
     if (!elector.mayLead || this.#isOver) return;
     elector.mayLead = false;
     this.#timer = setTimeout(() => {
@@ -66,7 +66,7 @@ export class CallingProgram extends Program {
     }, 10 * tickMs);
   }
 
-  async #callUntilClosed(elector: FullParticipant<AbortSignal>): Promise<void> {
+  async #callUntilClosed(elector: Participant<AbortSignal>): Promise<void> {
     try {
       for (;;) {
         await elector
@@ -82,7 +82,7 @@ export class CallingProgram extends Program {
   }
 
   /** A leader with stuck work refuses calls. The next one comes after a tick, or at the end of the reign. */
-  async #backOff(elector: FullParticipant<AbortSignal>, error: unknown): Promise<void> {
+  async #backOff(elector: Participant<AbortSignal>, error: unknown): Promise<void> {
     if (Object(error).code !== "work-stuck") throw error;
     const { reign } = elector;
     if (reign === null) return;
@@ -99,7 +99,7 @@ export class CallingProgram extends Program {
     this.#isRefused = false;
   }
 
-  async #answer({ reign }: FullParticipant<AbortSignal>, leader: Leader<AbortSignal>): Promise<void> {
+  async #answer({ reign }: Participant<AbortSignal>, leader: Leader<AbortSignal>): Promise<void> {
     const { name, epoch, isSelf, signal } = leader;
     const hasOwnName = name === String(this.#self.id);
     this.#self.claim(callClaims.own, isSelf ? hasOwnName && reign?.epoch === epoch : !hasOwnName);

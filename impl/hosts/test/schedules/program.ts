@@ -1,6 +1,6 @@
 /** A program that uses a host under the scheduler, and checks the claims of the lifecycle. */
 import type { Contender, Self } from "../../../../model/testing/index.ts";
-import type { FullParticipant, Participant, Reign } from "../../participant.ts";
+import type { Participant, Reign } from "../../participant.ts";
 
 export const tickMs = 100;
 export const graceMs = 600;
@@ -85,7 +85,7 @@ export class Program {
   }
 
   /** @param findLeftover - names something that the host still holds, if there is anything */
-  start(elector: FullParticipant<AbortSignal>, findLeftover: () => string | null): Contender {
+  start(elector: Participant<AbortSignal>, findLeftover: () => string | null): Contender {
     const self = this.#self;
     this.#elector = elector;
     void elector.lead((reign) => this.#work(reign, close)).then(() => (this.#hasReturned = true));
