@@ -36,7 +36,7 @@ test("Each part has files, and its name selects no other part", () => {
   for (const part of parts) expect(parts.filter((other) => isSelectedBy(part.name, other))).toEqual([part]);
 });
 
-test("Each comparison with the releases runs, except the benchmark", () => {
+test("Each comparison with the release runs, except the benchmark", () => {
   const names = files
     .filter((file) => /^import \{.* test \} from "node:test"/m.test(contents.get(file)!))
     .flatMap((file) => /^\.ci\/releases\/([\w-]+)\.ts$/.exec(file)?.[1] ?? []);

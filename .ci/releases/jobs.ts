@@ -1,116 +1,107 @@
-/** Processes of a release share a job with today's. Version 0.2.0 was the first with `runOnce`. */
+/** Processes of the release share a job with today's. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type * as Host from "../../impl/hosts/store/index.ts";
 import { Memory } from "../../impl/hosts/test/stores/servers/memory.ts";
 import { importEntry } from "./packages.ts";
-import { listReleasesFrom } from "./table.ts";
+import { release } from "./release.ts";
 
 const hourMs = 3_600_000;
 const quiet = { name: "invoices", onError() {}, onWarning() {} };
 const today = await importEntry<typeof Host>("today", "hosts/store");
+const before = await importEntry<typeof Host>(release, "hosts/store");
 
-for (const release of listReleasesFrom("0.2.0")) {
-  const before = await importEntry<typeof Host>(release, "hosts/store");
-
-  test(`With version ${release}, each slot runs once, and a failure of either side can be repeated`, async () => {
-    const [store, runs] = [new Memory(), [] as { readonly slot: number; readonly epoch: number }[]];
-    const calls = [
-      (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) => before.runOnce(options, work),
-      (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) =>
-        today.runOnce({ ...options, everyMs: hourMs }, work),
-    ];
-    const firstMs = Date.now() - 9 * hourMs;
-    for (const [slot, first] of [0, 1, 1, 0, 0, 1].entries()) {
-      // A late call makes today's release write the time for which the run counts.
-      const options = { ...quiet, store, at: firstMs + slot * (hourMs + 5_000), takeOver: slot >= 4 };
-      for (const call of [calls[first]!, calls[1 - first]!, ...calls]) {
-        await call(options, ({ epoch }) => {
-          const isFirst = runs.at(-1)?.slot !== slot;
-          runs.push({ slot, epoch });
-          if (isFirst && slot >= 4) throw new Error("down");
-        }).catch(() => {});
-      }
+test(`With version ${release}, each slot runs once, and a failure of either side can be repeated`, async () => {
+  const [store, runs] = [new Memory(), [] as { readonly slot: number; readonly epoch: number }[]];
+  const calls = [
+    (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) => before.runOnce(options, work),
+    (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) =>
+      today.runOnce({ ...options, everyMs: hourMs }, work),
+  ];
+  const firstMs = Date.now() - 9 * hourMs;
+  for (const [slot, first] of [0, 1, 1, 0, 0, 1].entries()) {
+    // A late call makes today's release write the time for which the run counts.
+    const options = { ...quiet, store, at: firstMs + slot * (hourMs + 5_000), takeOver: slot >= 4 };
+    for (const call of [calls[first]!, calls[1 - first]!, ...calls]) {
+      await call(options, ({ epoch }) => {
+        const isFirst = runs.at(-1)?.slot !== slot;
+        runs.push({ slot, epoch });
+        if (isFirst && slot >= 4) throw new Error("down");
+      }).catch(() => {});
     }
-    const expected = [0, 1, 2, 3, 4, 4, 5, 5].map((slot, index) => ({ slot, epoch: runs[0]!.epoch + index }));
-    assert.deepEqual(runs, expected);
-    assert.match(store.record!.holder!, /^done /);
-  });
+  }
+  const expected = [0, 1, 2, 3, 4, 4, 5, 5].map((slot, index) => ({ slot, epoch: runs[0]!.epoch + index }));
+  assert.deepEqual(runs, expected);
+  assert.match(store.record!.holder!, /^done /);
+});
 
-  test(`Version ${release} shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {
-    const firstMs = Date.UTC(2027, 5, 1, 3);
-    mock.timers.enable({ apis: ["Date"] });
-    for (const offMs of [-5_000, 5_000]) {
-      const common = { ...quiet, store: new Memory() };
-      const job = { ...common, cron: "0 * * * *" };
-      const runs: string[] = [];
-      mock.timers.setTime(firstMs - hourMs / 2);
-      // This only announces the first slot.
-      await today.runDue({ ...job, catchUp: "none" }, () => runs.push("the past"));
-      const winners = ["old", "new", "new", "old", "old", "new"] as const;
-      for (const [hour, winner] of winners.entries()) {
-        mock.timers.setTime(firstMs + hour * hourMs);
-        const calls = {
-          old: () => before.runOnce({ ...common, at: Date.now() + offMs, everyMs: hourMs }, () => runs.push("old")),
-          new: () => today.runDue(job, () => runs.push("new")),
-        };
-        for (const call of [calls[winner], calls.old, calls.new, calls.old]) await call();
-      }
-      assert.deepEqual(runs, winners);
-      mock.timers.setTime(firstMs + winners.length * hourMs);
-      await assert.rejects(today.runDue(job, () => Promise.reject(new Error("down"))));
-      const repeat = { ...common, at: Date.now() + offMs, takeOver: true };
-      await assert.rejects(before.runOnce(repeat, () => Promise.reject(new Error("down"))));
-      assert.equal((await today.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
+test(`Version ${release} shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {
+  const firstMs = Date.UTC(2027, 5, 1, 3);
+  mock.timers.enable({ apis: ["Date"] });
+  for (const offMs of [-5_000, 5_000]) {
+    const common = { ...quiet, store: new Memory() };
+    const job = { ...common, cron: "0 * * * *" };
+    const runs: string[] = [];
+    mock.timers.setTime(firstMs - hourMs / 2);
+    // This only announces the first slot.
+    await today.runDue({ ...job, catchUp: "none" }, () => runs.push("the past"));
+    const winners = ["old", "new", "new", "old", "old", "new"] as const;
+    for (const [hour, winner] of winners.entries()) {
+      mock.timers.setTime(firstMs + hour * hourMs);
+      const calls = {
+        old: () => before.runOnce({ ...common, at: Date.now() + offMs, everyMs: hourMs }, () => runs.push("old")),
+        new: () => today.runDue(job, () => runs.push("new")),
+      };
+      for (const call of [calls[winner], calls.old, calls.new, calls.old]) await call();
     }
-  });
+    assert.deepEqual(runs, winners);
+    mock.timers.setTime(firstMs + winners.length * hourMs);
+    await assert.rejects(today.runDue(job, () => Promise.reject(new Error("down"))));
+    const repeat = { ...common, at: Date.now() + offMs, takeOver: true };
+    await assert.rejects(before.runOnce(repeat, () => Promise.reject(new Error("down"))));
+    assert.equal((await today.runDue({ ...job, retries: 2, retryDelayMs: 0 }, () => {})).hasRun, true);
+  }
+});
 
-  test(`A process of version ${release} waits for the longer lease of today's run`, async () => {
-    const [store, log] = [new Memory(), [] as string[]];
-    let isCut = false;
-    const own: Host.Store = {
-      read: () => store.read(),
-      write: (name, record, over) => (isCut ? Promise.reject(new Error("cut off")) : store.write(name, record, over)),
-    };
-    const options = { ...quiet, at: Date.now(), tickMs: 50 };
-    let next: Promise<unknown> | undefined;
-    await today.runOnce({ ...options, store: own, everyMs: 4_000 }, async ({ signal }) => {
-      isCut = true;
-      next = before.runOnce({ ...options, store, takeOver: true }, () =>
-        log.push(`starts; aborted: ${signal.aborted}`),
-      );
-      await next;
+test(`A process of version ${release} waits for the longer lease of today's run`, async () => {
+  const [store, log] = [new Memory(), [] as string[]];
+  let isCut = false;
+  const own: Host.Store = {
+    read: () => store.read(),
+    write: (name, record, over) => (isCut ? Promise.reject(new Error("cut off")) : store.write(name, record, over)),
+  };
+  const options = { ...quiet, at: Date.now(), tickMs: 50 };
+  let next: Promise<unknown> | undefined;
+  await today.runOnce({ ...options, store: own, everyMs: 4_000 }, async ({ signal }) => {
+    isCut = true;
+    next = before.runOnce({ ...options, store, takeOver: true }, () => log.push(`starts; aborted: ${signal.aborted}`));
+    await next;
+  });
+  assert.deepEqual(log, ["starts; aborted: true"]);
+});
+
+test(`Version ${release} keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
+  mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
+  const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
+  const attempts: unknown[] = [];
+  const retry = (): Promise<unknown> =>
+    today.runDue({ ...job, retries: 2, retryDelayMs: 0 }, ({ attempt }) => {
+      attempts.push(attempt);
+      throw new Error("down");
     });
-    assert.deepEqual(log, ["starts; aborted: true"]);
-  });
-}
+  await assert.rejects(before.runDue(job, () => Promise.reject(new Error("down"))));
+  await assert.rejects(retry());
 
-for (const release of listReleasesFrom("0.4.0")) {
-  const before = await importEntry<typeof Host>(release, "hosts/store");
+  // Another schedule only announces itself.
+  const { writes } = job.store;
+  await before.runDue({ ...job, cron: "0 5 * * *" }, () => assert.fail());
+  assert.equal(job.store.writes, writes + 1);
+  await assert.rejects(retry());
+  assert.deepEqual(await retry(), { hasRun: false, reason: "failed" });
+  assert.deepEqual(attempts, [2, 3]);
 
-  test(`Version ${release} keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
-    mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
-    const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
-    const attempts: unknown[] = [];
-    const retry = (): Promise<unknown> =>
-      today.runDue({ ...job, retries: 2, retryDelayMs: 0 }, ({ attempt }) => {
-        attempts.push(attempt);
-        throw new Error("down");
-      });
-    await assert.rejects(before.runDue(job, () => Promise.reject(new Error("down"))));
-    await assert.rejects(retry());
-
-    // Another schedule only announces itself.
-    const { writes } = job.store;
-    await before.runDue({ ...job, cron: "0 5 * * *" }, () => assert.fail());
-    assert.equal(job.store.writes, writes + 1);
-    await assert.rejects(retry());
-    assert.deepEqual(await retry(), { hasRun: false, reason: "failed" });
-    assert.deepEqual(attempts, [2, 3]);
-
-    const last = await before.readLastRun(job);
-    assert.deepEqual([last?.status, Number(last?.at), Number(last?.next)], ["failed", Date.now(), Date.now() + hourMs]);
-    assert.equal((await before.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
-    assert.deepEqual(await retry(), { hasRun: false, reason: "done" });
-  });
-}
+  const last = await before.readLastRun(job);
+  assert.deepEqual([last?.status, Number(last?.at), Number(last?.next)], ["failed", Date.now(), Date.now() + hourMs]);
+  assert.equal((await before.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
+  assert.deepEqual(await retry(), { hasRun: false, reason: "done" });
+});

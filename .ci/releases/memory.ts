@@ -1,4 +1,4 @@
-/** A seed gives the same run in memory as in each release from 0.2.0 on. Users' tests rely on who leads when. */
+/** A seed gives the same run in memory as in the release. Users' tests rely on who leads when. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chances } from "../../impl/hosts/memory/agenda.ts";
@@ -6,7 +6,7 @@ import type * as Memory from "../../impl/hosts/memory/index.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import type { Model } from "../../spec/model.ts";
 import { importEntry, type Version } from "./packages.ts";
-import { listReleasesFrom } from "./table.ts";
+import { release } from "./release.ts";
 
 /** Who leads in which epoch, and the number of messages so far, after each tick of a run with all kinds of faults. */
 async function record(version: Version, name: string, seed: number): Promise<readonly string[]> {
@@ -56,16 +56,14 @@ async function record(version: Version, name: string, seed: number): Promise<rea
   return lines;
 }
 
-for (const release of listReleasesFrom("0.2.0")) {
-  for (const name of Object.keys(registry)) {
-    test(`Seeded runs of ${name} in memory are those of version ${release}`, async () => {
-      const runs = new Set<string>();
-      for (const seed of [1, 2, 3]) {
-        const released = await record(release, name, seed);
-        assert.deepEqual(await record("today", name, seed), released, `seed ${seed}`);
-        runs.add(released.join());
-      }
-      assert.equal(runs.size, 3);
-    });
-  }
+for (const name of Object.keys(registry)) {
+  test(`Seeded runs of ${name} in memory are those of version ${release}`, async () => {
+    const runs = new Set<string>();
+    for (const seed of [1, 2, 3]) {
+      const released = await record(release, name, seed);
+      assert.deepEqual(await record("today", name, seed), released, `seed ${seed}`);
+      runs.add(released.join());
+    }
+    assert.equal(runs.size, 3);
+  });
 }

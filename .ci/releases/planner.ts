@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- planner [TEXT]`: runs commands that choose their own searches, in turn with the latest release. It
  * prints their processor time and peak memory, and each answer that differs. It fails if an answer has become weaker.
- * A wrong answer of the release may become undecided: `speed/answers.ts` has the rule.
+ * `speed/answers.ts` has the rule.
  *
  * It does the same for a sample of mutants of the bench's elections, and for the museum's bugs without their bounds.
  *
@@ -16,11 +16,10 @@ import type * as Checker from "../../model/checker/index.ts";
 import { isPath, loadModel } from "../../model/cli/load/load.ts";
 import { type Exhibit, exhibits, modelFrom, sourcesOf } from "../../model/museum/index.ts";
 import type { Model } from "../../spec/model.ts";
-import { bundleRelease, root } from "./build.ts";
 import { findPackage, importEntry, scratch, type Version } from "./packages.ts";
+import { release, root } from "./release.ts";
 import { type HasRoom, listChanges, type Result } from "./speed/answers.ts";
 import { writeMutants } from "./speed/mutants.ts";
-import { latestRelease } from "./table.ts";
 
 /** The answer of one version to a question, and what it has cost. */
 interface Measured {
@@ -61,12 +60,7 @@ function askAboutExhibit(exhibit: Exhibit): Question {
       const begun = process.cpuUsage();
       const result = decide(model, { ...exhibit.scenario, bounds: {} }, options);
       const { user, system } = process.cpuUsage(begun);
-      // A release that does not know a field of the scenario has answered another question.
-      const fields = Object.keys(exhibit.scenario);
-      const isOther = result.unused?.some(
-        (note) => fields.some((field) => note.includes(field)) && note.includes("scenario"),
-      );
-      return { result: isOther ? { verdicts: [] } : result, cpuSeconds: (user + system) / 1e6 };
+      return { result, cpuSeconds: (user + system) / 1e6 };
     },
   };
 }
@@ -87,10 +81,9 @@ function compare(before: number, after: number, unit: string): string {
   return `${before.toFixed(1)} → ${after.toFixed(1)} ${unit} (${(after / before).toFixed(2)} times)`;
 }
 
-bundleRelease(latestRelease, findPackage(latestRelease));
 for (const { name, load, ask } of questions) {
   console.log(name);
-  const released = await ask(latestRelease).catch((error: Error) => {
+  const released = await ask(release).catch((error: Error) => {
     if (!name.includes("mutant") || !error.message.includes("[protocol")) throw error;
     console.log("  It breaks the contract of a protocol, so there is nothing to compare.");
   });
@@ -101,8 +94,7 @@ for (const { name, load, ask } of questions) {
   const model = await load();
   const hasRoom: HasRoom = (scenario) => findMissingRoom(model, scenario, model.parameters) === null;
   for (const { question, before, after, isWeaker } of listChanges(released.result, today.result, hasRoom)) {
-    const better = after === "undecided" ? "corrected" : "stronger";
-    console.log(`  ${isWeaker ? "WEAKER" : better}: ${question}: ${before} → ${after}`);
+    console.log(`  ${isWeaker ? "WEAKER" : "stronger"}: ${question}: ${before} → ${after}`);
     if (isWeaker) process.exitCode = 1;
   }
 }

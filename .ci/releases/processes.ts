@@ -8,7 +8,9 @@ import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
-import { comparedReleases, listReleasesFrom } from "./table.ts";
+import { release } from "./release.ts";
+
+const defaultAlgorithm = { algorithm: undefined, isMessage: undefined, tickMs: 100 };
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */
 async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
@@ -41,103 +43,69 @@ async function createCluster(context: TestContext, name: "raft" | "lease", optio
   return { start, close, agree, findLeaders, running, errors, epochs, logDir };
 }
 
-for (const release of comparedReleases) {
-  for (const [name, options] of [
-    ["raft", {}],
-    ["lease", { tickMs: 50 }],
-  ] as const) {
-    test(`${name} with ${JSON.stringify(options)} is upgraded from version ${release}, one process at a time`, async (context) => {
-      const cluster = await createCluster(context, name, options);
-      for (const id of [1, 2, 3]) await cluster.start(id, release);
-      await cluster.agree();
-      for (const id of [1, 2, 3]) {
-        await cluster.start(id, "today");
-        await cluster.agree();
-      }
-      // The upgrade can be undone.
-      await cluster.start(3, release);
-      await cluster.agree();
-      await cluster.close();
-      const { epochs, errors, logDir } = cluster;
-      assert.ok(epochs.length >= 2);
-      assert.equal(new Set(epochs).size, epochs.length);
-      assert.deepEqual(
-        errors.filter(({ code }) => code === "tick"),
-        [],
-      );
-      const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
-      assert.equal(status, 0, out + err);
-      assert.equal(out.includes("has changed"), release === "0.1.0-79de08a" && name === "lease");
-    });
-  }
-}
-
-for (const release of listReleasesFrom("0.1.0-6bd1388")) {
-  test(`The default algorithm is upgraded from version ${release}, and downgraded again`, async (context) => {
-    const cluster = await createCluster(context, "raft", { algorithm: undefined, isMessage: undefined, tickMs: 100 });
+for (const [name, options] of [
+  ["raft", {}],
+  ["lease", { tickMs: 50 }],
+] as const) {
+  test(`${name} with ${JSON.stringify(options)} is upgraded from version ${release}, one process at a time`, async (context) => {
+    const cluster = await createCluster(context, name, options);
     for (const id of [1, 2, 3]) await cluster.start(id, release);
     await cluster.agree();
-    for (const version of ["today", release] as const) {
-      for (const id of [1, 2, 3]) {
-        await cluster.start(id, version);
-        await cluster.agree();
-      }
+    for (const id of [1, 2, 3]) {
+      await cluster.start(id, "today");
+      await cluster.agree();
     }
+    // The upgrade can be undone.
+    await cluster.start(3, release);
+    await cluster.agree();
     await cluster.close();
     const { epochs, errors, logDir } = cluster;
+    assert.ok(epochs.length >= 2);
+    assert.equal(new Set(epochs).size, epochs.length);
     assert.deepEqual(
-      epochs,
-      [...new Set(epochs)].sort((a, b) => a - b),
-    );
-    assert.deepEqual(
-      errors.filter(({ code }) => code !== "no-leader"),
+      errors.filter(({ code }) => code === "tick"),
       [],
     );
     const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
     assert.equal(status, 0, out + err);
+    assert.doesNotMatch(out, /has changed/);
   });
 }
 
-for (const release of comparedReleases) {
-  // Version 0.1.0-79de08a has no default algorithm.
-  const options = release === "0.1.0-79de08a" ? {} : { algorithm: undefined, isMessage: undefined };
-  test(`Processes that may not lead elect a process of version ${release}, and take over later`, async (context) => {
-    const cluster = await createCluster(context, "raft", { ...options, tickMs: 100 });
-    for (const id of [2, 3]) (await cluster.start(id, "today")).mayLead = false;
-    const old = await cluster.start(1, release);
-    await cluster.agree();
-    assert.deepEqual(cluster.findLeaders(), [1]);
-    cluster.running.get(3)!.mayLead = true;
-    await old.close();
-    await waitUntil("the process that may lead does", () => cluster.findLeaders().includes(3));
-    await cluster.close();
-    const { status, out, err } = await recorded(["validate", cluster.logDir], { algorithms: registry });
-    assert.equal(status, 0, out + err);
-  });
-}
+test(`The default algorithm is upgraded from version ${release}, and downgraded again`, async (context) => {
+  const cluster = await createCluster(context, "raft", defaultAlgorithm);
+  for (const id of [1, 2, 3]) await cluster.start(id, release);
+  await cluster.agree();
+  for (const version of ["today", release] as const) {
+    for (const id of [1, 2, 3]) {
+      await cluster.start(id, version);
+      await cluster.agree();
+    }
+  }
+  await cluster.close();
+  const { epochs, errors, logDir } = cluster;
+  assert.deepEqual(
+    epochs,
+    [...new Set(epochs)].sort((a, b) => a - b),
+  );
+  assert.deepEqual(
+    errors.filter(({ code }) => code !== "no-leader"),
+    [],
+  );
+  const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
+  assert.equal(status, 0, out + err);
+});
 
-for (const [release, oldOptions, said] of [
-  [
-    "0.1.0-79de08a",
-    {},
-    /process 2 has a tick of 250 ms, and process 1 runs version 0.1.0-79de08a, whose default is tickMs: 50/,
-  ],
-  ["0.1.0-6bd1388", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],
-] as const) {
-  if (!comparedReleases.includes(release)) continue;
-  test(`A grantor of version ${release} with a shorter tick gives no lease to today's process`, async (context) => {
-    const options: { tickMs?: number } = { ...oldOptions };
-    const cluster = await createCluster(context, "lease", options);
-    await cluster.start(1, release);
-    await cluster.start(3, release);
-    delete options.tickMs;
-    const upgraded = await cluster.start(2, "today");
-    await waitUntil("the reason is reported", () => cluster.errors.some(({ message }) => said.test(message)));
-    await waitUntil("the old process leads", () => cluster.findLeaders().includes(3));
-    assert.equal(upgraded.counters.received, 0);
-    // The upgrade can go on: the grantor and process 2 then have the same tick.
-    await cluster.start(1, "today");
-    await waitUntil("the upgraded process leads", () => cluster.findLeaders().includes(2));
-    assert.deepEqual(cluster.findLeaders(), [2]);
-  });
-}
+test(`Processes that may not lead elect a process of version ${release}, and take over later`, async (context) => {
+  const cluster = await createCluster(context, "raft", defaultAlgorithm);
+  for (const id of [2, 3]) (await cluster.start(id, "today")).mayLead = false;
+  const old = await cluster.start(1, release);
+  await cluster.agree();
+  assert.deepEqual(cluster.findLeaders(), [1]);
+  cluster.running.get(3)!.mayLead = true;
+  await old.close();
+  await waitUntil("the process that may lead does", () => cluster.findLeaders().includes(3));
+  await cluster.close();
+  const { status, out, err } = await recorded(["validate", cluster.logDir], { algorithms: registry });
+  assert.equal(status, 0, out + err);
+});

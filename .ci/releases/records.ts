@@ -68,6 +68,11 @@ async function post(port: number, path: string, body: object): Promise<void> {
   if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
 }
 
+/** Whether there is a sample for a kind of store. */
+export function hasSample(kind: string): boolean {
+  return Object.keys(restorers).some((word) => kind.includes(word));
+}
+
 /** Puts the sample of a kind of store into its server, or into its file in `directory`. */
 export function restoreRecord(kind: string, port: number, directory: string): Promise<unknown> {
   return Object.entries(restorers).find(([word]) => kind.includes(word))![1](port, directory);

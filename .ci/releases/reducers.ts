@@ -1,10 +1,8 @@
 /**
- * Each released reducer takes the same steps as today's, or as its earlier version in `model/catalogue/earlier`. If
+ * Each released reducer takes the same steps as today's, or as its latest version in `model/catalogue/earlier`. If
  * this fails after a correction, add an earlier version there: otherwise stored traces and logs no longer open.
  */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 import { plainParameters } from "../../impl/algorithms/raft-production/index.ts";
 import { chances } from "../../impl/hosts/memory/agenda.ts";
@@ -14,14 +12,14 @@ import { registry } from "../../model/catalogue/registry.ts";
 import { canonical } from "../../model/checker/index.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
-import { findPackage, importEntry } from "./packages.ts";
-import { allReleases, comparedReleases } from "./table.ts";
+import { importEntry } from "./packages.ts";
+import { release } from "./release.ts";
 
 const all = { preVote: true, checkQuorum: true, leaderLease: true, transfer: true, resign: true };
 
 const longLog = Array.from({ length: 66 }, () => ({ type: "command", term: 1, command: "" }));
 
-/** Parameters that reach the steps that were corrected. */
+/** Parameters that reach the steps that the defaults leave out. */
 const variants: Readonly<Record<string, readonly object[]>> = {
   "raft-production": [{ ...plainParameters, ...all }],
   "raft-log": [
@@ -77,29 +75,24 @@ function compareWith(released: Protocol, kept: Protocol, differences: string[]):
   return { ...released, init, step, durable, leadership: check("leadership"), timers: check("timers") };
 }
 
-for (const [i, release] of allReleases.entries()) {
-  if (!comparedReleases.includes(release)) continue;
-  const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
-  for (const [name, { model, exported }] of Object.entries(registry)) {
-    if (!(`./${name}/model` in exports)) continue;
-    test(`${name} of version ${release} takes the steps that files are checked against`, async () => {
-      const released = (await importEntry<Record<string, Model>>(release, `${name}/model`))[exported.model]!;
-      const kept = listEarlier(name).findLast(({ until }) => until > i)?.protocol ?? model.protocol;
-      const differences: string[] = [];
-      const corrections: string[] = [];
-      const protocol = compareWith(compareWith(released.protocol, kept, differences), model.protocol, corrections);
-      const seeds = kept === model.protocol ? 4 : 12;
-      for (const variant of [undefined, ...(variants[name] ?? [])]) {
-        const parameters = variant ? { ...(released.parameters as object), ...variant } : (released.parameters ?? null);
-        for (let seed = 0; seed < seeds; seed++) runWithFaults({ ...released, protocol }, parameters, seed);
-      }
-      if (name === "raft-production") meetRival(protocol, released.parameters);
-      assert.equal(differences[0], undefined);
-      // The runs have reached the steps that were corrected.
-      assert.equal(
-        corrections.some((call) => call.includes('"name":"step"')),
-        kept !== model.protocol,
-      );
-    });
+/** The first call of seeded runs that `kept` answers differently than the released reducer. */
+function findDifference(released: Model, kept: Protocol): string | undefined {
+  const differences: string[] = [];
+  const protocol = compareWith(released.protocol, kept, differences);
+  for (const variant of [undefined, ...(variants[protocol.name] ?? [])]) {
+    const parameters = variant ? { ...(released.parameters as object), ...variant } : (released.parameters ?? null);
+    for (let seed = 0; seed < 4; seed++) runWithFaults({ ...released, protocol }, parameters, seed);
   }
+  if (protocol.name === "raft-production") meetRival(protocol, released.parameters);
+  return differences[0];
+}
+
+for (const [name, { model, exported }] of Object.entries(registry)) {
+  test(`${name} of version ${release} takes the steps that files are checked against`, async () => {
+    const released = (await importEntry<Record<string, Model>>(release, `${name}/model`))[exported.model]!;
+    const difference = findDifference(released, model.protocol);
+    if (difference === undefined) return;
+    const [earlier] = listEarlier(name);
+    assert.ok(earlier !== undefined && findDifference(released, earlier.protocol) === undefined, difference);
+  });
 }

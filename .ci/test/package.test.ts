@@ -87,7 +87,7 @@ test("A name stands for the same value in every entry", async () => {
 
 const sizesPage = contents.get("docs/reference/sizes.md")!;
 
-test("Names and sizes were recorded for this version: if not, `npx tsx .ci/releases/baseline.ts`", () => {
+test("The sizes were recorded for this version: if not, `npx tsx .ci/record-sizes.ts`", () => {
   expect(sizesPage).toContain(`measured for version ${version}.`);
 });
 

@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The earlier releases are built from the history.
+          # The last release is built from the history.
           fetch-depth: 0
       - name: Let git read the checkout, which belongs to another user
         run: git config --global --add safe.directory '*'

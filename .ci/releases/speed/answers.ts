@@ -28,17 +28,16 @@ export interface Change {
 /** Whether the bound on messages of a scenario has room for its faults. */
 export type HasRoom = (scenario: Scenario) => boolean;
 
-/** Up to 0.5.0, the checker could choose such a bound. That answer is wrong, since the fault was not really tried. */
+/** The checker must not choose such a bound, since the fault is then not really tried. */
 const cutShort = "holds within a bound that cuts the faults short";
 
-/** Up to 0.5.0, such a cell said *holds*. Today it has the sign ≤ and names no bound, although the search is the same. */
+/** Such a cell has the sign ≤, and names no bound. */
 const withoutRequests = "holds without requests";
 
 const boundedWithoutRequests = "holds within bounds and without requests";
 
-/** What a further search or a correction can make of an answer that is decided. */
+/** What a further search can make of an answer that is decided. */
 const refinements: Readonly<Record<string, readonly string[]>> = {
-  [cutShort]: ["undecided", boundedWithoutRequests, "holds within bounds", withoutRequests, "holds", "violated"],
   [boundedWithoutRequests]: ["holds within bounds", withoutRequests, "holds", "violated"],
   "holds within bounds": ["holds", "violated"],
   [withoutRequests]: ["holds", "violated"],
@@ -49,36 +48,18 @@ const refinements: Readonly<Record<string, readonly string[]>> = {
 
 export function listChanges(released: Result, today: Result, hasRoom: HasRoom): readonly Change[] {
   const answers = new Map(listAnswers(today, hasRoom));
-  return listAnswers(released, hasRoom, listLongerFaults(released, today)).flatMap(([question, before]) => {
+  return listAnswers(released, hasRoom).flatMap(([question, before]) => {
     const after = answers.get(question) ?? "undecided";
     const isWeaker = before !== "undecided" && !refinements[before]?.includes(after);
     return before === after ? [] : [{ question, before, after, isWeaker }];
   });
 }
 
-/** The crises that have more ticks today. Their answers are about other questions. */
-function listLongerFaults(released: Result, today: Result): readonly string[] {
-  const countTicks = ({ scenario }: Cell): number => (scenario?.lateTicks ?? 0) + (scenario?.extraTicks ?? 0);
-  const before = new Map(listCells(released).map((cell) => [cell.crisis, countTicks(cell)]));
-  return listCells(today)
-    .filter((cell) => countTicks(cell) > before.get(cell.crisis)!)
-    .map(({ crisis }) => crisis);
-}
-
-function listCells(result: Result): readonly Cell[] {
-  return "rows" in result ? result.rows.flatMap(({ cells }) => cells) : [];
-}
-
 type Answer = readonly [question: string, answer: string];
 
-/** @param longer - the crises of which only the failures count, since a longer fault must still have them */
-function listAnswers(result: Result, hasRoom: HasRoom, longer: readonly string[] = []): readonly Answer[] {
+function listAnswers(result: Result, hasRoom: HasRoom): readonly Answer[] {
   if ("verdicts" in result) return listVerdicts("", result, hasRoom);
-  return listCells(result).flatMap((cell) =>
-    listAnswersOfCell(cell, hasRoom).filter(
-      ([, answer]) => !longer.includes(cell.crisis) || !/^(holds|recovers)/.test(answer),
-    ),
-  );
+  return result.rows.flatMap(({ cells }) => cells).flatMap((cell) => listAnswersOfCell(cell, hasRoom));
 }
 
 function listAnswersOfCell(cell: Cell, hasRoom: HasRoom): readonly Answer[] {
@@ -97,7 +78,6 @@ function listAnswersOfCell(cell: Cell, hasRoom: HasRoom): readonly Answer[] {
 function markWithoutRequests(verdicts: Verdicts, { requests, table = [] }: Cell, column: string): Verdicts {
   if (requests?.explored !== 0 || requests.tried === 0) return verdicts;
   return verdicts.map((one) => {
-    if (one.verdict === "holds") return { ...one, verdict: withoutRequests };
     if (one.verdict !== "holds within bounds") return one;
     const shown = table.find((record) => record.column === column && (record.claim ?? one.claim) === one.claim);
     const namesNoBound = shown !== undefined && Object.keys(shown.bounds).length === 0;

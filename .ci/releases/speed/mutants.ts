@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { crises } from "../../../spec/crisis.ts";
-import { root } from "../build.ts";
+import { root } from "../release.ts";
 
 const elections = ["forgotten-vote", "stale-log", "view-change", "paxos-ballots", "converging-votes"];
 

@@ -1,6 +1,5 @@
 /**
- * Today's code opens what version 0.1.0-e04b141 stored in formats that it added. `npm run test:releases` lets that
- * release write a record into each of its new stores.
+ * Today's code opens what version 0.1.0-e04b141 stored in formats that it added.
  *
  * | files | how they were made |
  * |---|---|

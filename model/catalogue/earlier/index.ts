@@ -1,6 +1,6 @@
 /**
  * The reducers of earlier releases that have been corrected since. They only serve to check traces and logs
- * of those releases. `.ci/releases` compares them with the released code, step by step.
+ * of those releases.
  */
 import type { Protocol } from "../../../spec/protocol.ts";
 import { earlierLease } from "./lease.ts";

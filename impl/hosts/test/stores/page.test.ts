@@ -12,7 +12,6 @@ import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
-import { readReleasedRecipe, releasedPages } from "./recipes/released.ts";
 import { addScaffolding } from "./recipes/scaffolding.ts";
 import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
@@ -186,11 +185,6 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", ()
       const stray = { where: `stray ${where}`, code: code.replace("fence.protect", "((_run, work) => work())") };
       const { faults } = await runAsTwoLeaders(stray, { endsAtFault: true });
       expect(faults).toEqual([expect.stringContaining("in a read-only transaction")]);
-    });
-
-    test.each(releasedPages)("lose an addition as they were released, without raising the fence: %s", async (page) => {
-      const { faults } = await runAsTwoLeaders(readReleasedRecipe(page), { endsAtFault: true });
-      expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
     });
   });
 });

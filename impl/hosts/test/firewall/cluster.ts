@@ -1,14 +1,12 @@
 /** Runs an operation on three processes of the host for any transport, in simulated time, and measures the harm. */
-import { mock } from "node:test";
-import { install } from "@sinonjs/fake-timers";
-import type * as Host from "../../../impl/hosts/portable/index.ts";
-import { createMemoryStorage, seedRandom } from "../../../impl/hosts/test/bus.ts";
+import { vi } from "vitest";
+import { createElector, type Elector, type Transport } from "../../portable/index.ts";
+import { createMemoryStorage, seedRandom } from "../bus.ts";
 import { Network } from "./network.ts";
 
-/** A version of the host, and the options that differ from its defaults. */
-export interface Build {
-  readonly host: Pick<typeof Host, "createElector">;
-  readonly options?: object;
+/** The options of a process that differ from the defaults. */
+export interface Options {
+  readonly allowTwoLeadersOnDisconnect?: boolean;
 }
 
 /** What an operation has cost. */
@@ -22,16 +20,16 @@ export interface Harm {
 export interface Operation {
   /** Sets up the network before any process starts. */
   prepare?(network: Network): void;
-  /** Acts once `cluster.leader` leads. `next` is the build that a restarted process runs. */
-  run(cluster: Cluster, next: Build): Promise<void>;
+  /** Acts once `cluster.leader` leads. `next` has the options of a restarted process. */
+  run(cluster: Cluster, next: Options): Promise<void>;
 }
 
 export const tickMs = 250;
 const ids = [1, 2, 3];
 
 interface Running {
-  readonly elector: Host.Elector;
-  readonly transport: Host.Transport;
+  readonly elector: Elector;
+  readonly transport: Transport;
 }
 
 export class Cluster {
@@ -44,7 +42,7 @@ export class Cluster {
   readonly wait: (ms: number) => Promise<unknown>;
   readonly #running = new Map<number, Running>();
   readonly #disks = new Map(ids.map((id) => [id, createMemoryStorage()]));
-  readonly #leading = new Set<Host.Elector>();
+  readonly #leading = new Set<Elector>();
   #countedUntilMs = 0;
 
   constructor(leader: number, wait: (ms: number) => Promise<unknown>) {
@@ -53,15 +51,15 @@ export class Cluster {
     this.wait = wait;
   }
 
-  electorOf(id: number): Host.Elector {
+  electorOf(id: number): Elector {
     return this.#running.get(id)!.elector;
   }
 
-  async start(id: number, { host, options }: Build): Promise<void> {
+  async start(id: number, options: Options): Promise<void> {
     const transport = this.network.createTransport(id);
     const storage = this.#disks.get(id)!;
     const elector = await this.#finish(
-      host.createElector({ id, processes: ids, transport, storage, onError() {}, ...options }),
+      createElector({ id, processes: ids, transport, storage, onError() {}, onWarning() {}, ...options }),
     );
     this.#running.set(id, { elector, transport });
     elector.on("leader", () => {
@@ -115,20 +113,20 @@ export class Cluster {
 }
 
 /** The harm of an operation, in one run for each process as the leader. */
-export async function measure(operation: Operation, first: Build, next: Build = first): Promise<readonly Harm[]> {
+export async function measure(operation: Operation, first: Options, next: Options = first): Promise<readonly Harm[]> {
   const all: Harm[] = [];
   for (const leader of ids) all.push(await runOperation(operation, first, next, leader));
   return all;
 }
 
-async function runOperation(operation: Operation, first: Build, next: Build, leader: number): Promise<Harm> {
-  const clock = install({
+async function runOperation(operation: Operation, first: Options, next: Options, leader: number): Promise<Harm> {
+  vi.useFakeTimers({
     now: Date.UTC(2026, 0, 1),
     toFake: ["Date", "performance", "setTimeout", "clearTimeout", "setImmediate", "clearImmediate"],
   });
-  const random = mock.method(Math, "random", seedRandom(leader));
+  const random = vi.spyOn(Math, "random").mockImplementation(seedRandom(leader));
   try {
-    const cluster = new Cluster(leader, (ms) => clock.tickAsync(ms));
+    const cluster = new Cluster(leader, (ms) => vi.advanceTimersByTimeAsync(ms));
     operation.prepare?.(cluster.network);
     for (const id of ids) await cluster.start(id, first);
     await cluster.elect();
@@ -143,7 +141,7 @@ async function runOperation(operation: Operation, first: Build, next: Build, lea
     return cluster.harm;
   } finally {
     // The processes only run on this clock, so they end with it.
-    random.mock.restore();
-    clock.uninstall();
+    random.mockRestore();
+    vi.useRealTimers();
   }
 }

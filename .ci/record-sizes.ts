@@ -1,29 +1,15 @@
-/**
- * `npx tsx .ci/releases/baseline.ts` is a step of each release. It records the exported names and the sizes of this
- * tree, with which the tests compare all later commits.
- */
+/** `npx tsx .ci/record-sizes.ts` is a step of each release. It writes the sizes of this tree into the manual. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { registry } from "../../model/catalogue/registry.ts";
-import { bundleOf } from "../test/entries.ts";
-import { exportedNow, namesFile, released } from "../test/exported-names.ts";
-import { root } from "./build.ts";
+import { registry } from "../model/catalogue/registry.ts";
+import { bundleOf } from "./test/entries.ts";
 
+const root = join(import.meta.dirname, "..");
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const sizesPage = "docs/reference/sizes.md";
 const rows = readFileSync(join(root, sizesPage), "utf8").match(/(?<=^\| `)interregnum[^`]*/gm)!;
-
-/** The earlier names stay in the list, so that a release cannot hide the removal of one. */
-function recordNames(): void {
-  const now = exportedNow();
-  const lines = [...new Set([...now.keys(), ...released.keys()])].map((entry) => {
-    const names = new Set([...(released.get(entry) ?? []), ...(now.get(entry) ?? [])]);
-    return `${entry}: ${[...names].sort().join(" ")}\n`;
-  });
-  writeFileSync(namesFile, lines.join(""));
-}
 
 /** The bytes for a row of the page. A row with NAME stands for the largest algorithm without a row of its own. */
 async function measureRow(row: string): Promise<number> {
@@ -60,7 +46,6 @@ function rewrite(page: string, place: RegExp, value: string): void {
 
 const roundUp = (value: number): string => (Math.ceil(10 * value) / 10).toFixed(1);
 
-recordNames();
 for (const row of rows) {
   const kilobytes = roundUp((await measureRow(row)) / 1e3);
   rewrite(sizesPage, new RegExp(`(?<=^\\| \`${row}\` .*\\| )[\\d.]+(?= \\|$)`, "m"), kilobytes);

@@ -1,5 +1,5 @@
-/** TCP between three processes in simulated time, with a firewall and proxies. */
-import type { Channel, ChannelListener, Transport, TransportHost } from "../../../impl/hosts/portable/index.ts";
+/** TCP between three processes in simulated time, with a firewall. */
+import type { Channel, ChannelListener, Transport, TransportHost } from "../../portable/index.ts";
 
 /** What happens to a packet. With `reject`, its sender gets a reset. */
 export type Fate = "pass" | "drop" | "reject";
@@ -16,8 +16,6 @@ const patienceMs = 5_000;
 class Socket implements Channel {
   readonly owner: number;
   readonly peer: number;
-  /** Whether this end has opened the connection. */
-  readonly isCaller: boolean;
   other: Socket | null = null;
   isOpen = true;
   readonly #network: Network;
@@ -25,11 +23,10 @@ class Socket implements Channel {
   /** What the packets that have not arrived yet will do at the other end. */
   readonly #packets: (() => void)[] = [];
 
-  constructor(network: Network, owner: number, peer: number, isCaller: boolean) {
+  constructor(network: Network, owner: number, peer: number) {
     this.#network = network;
     this.owner = owner;
     this.peer = peer;
-    this.isCaller = isCaller;
   }
 
   start(listener: ChannelListener): void {
@@ -80,19 +77,8 @@ class Socket implements Channel {
 export class Network {
   /** Decides on each packet, also on those of a process to its own address. */
   firewall: Rule = () => "pass";
-  /** Whether a proxy on the way of a new connection is away. */
-  #isProxyAway: (caller: number, called: number) => boolean = () => false;
   readonly #hosts = new Map<number, TransportHost>();
   #sockets: Socket[] = [];
-
-  /** Stops the proxies that carry these connections, and starts all others. A proxy closes both of its ends. */
-  stopProxies(carries: (caller: number, called: number) => boolean): void {
-    this.#isProxyAway = carries;
-    for (const socket of [...this.#sockets]) {
-      const { owner, peer, isCaller } = socket;
-      if (isCaller ? carries(owner, peer) : carries(peer, owner)) socket.reset();
-    }
-  }
 
   /** The transport of one program. After `close` it is cut off, so that also serves as the program's death. */
   createTransport(self: number): Transport {
@@ -100,19 +86,19 @@ export class Network {
     return {
       listen: (host) => void this.#hosts.set(self, host),
       connect: (to) => {
-        const near = this.#track(new Socket(this, self, Number(to), true));
-        near.post(() => (isClosed || this.#refuses(self, near.peer) ? near.reset() : this.#accept(near)));
+        const near = this.#track(new Socket(this, self, Number(to)));
+        near.post(() => (isClosed || this.#refuses(near.peer) ? near.reset() : this.#accept(near)));
         return near;
       },
       isRefused: (to) =>
         new Promise((resolve) => {
-          const probe = new Socket(this, self, Number(to), true);
+          const probe = new Socket(this, self, Number(to));
           const finish = (isRefused: boolean): void => {
             probe.isOpen = false;
             resolve(isRefused);
           };
           probe.start({ receive() {}, drained() {}, closed: () => resolve(true) });
-          probe.post(() => finish(this.#refuses(self, probe.peer)));
+          probe.post(() => finish(this.#refuses(probe.peer)));
           setTimeout(() => finish(false), patienceMs);
         }),
       close: () => {
@@ -124,12 +110,12 @@ export class Network {
     };
   }
 
-  #refuses(caller: number, called: number): boolean {
-    return !this.#hosts.has(called) || this.#isProxyAway(caller, called);
+  #refuses(called: number): boolean {
+    return !this.#hosts.has(called);
   }
 
   #accept(near: Socket): void {
-    const far = this.#track(new Socket(this, near.peer, near.owner, false));
+    const far = this.#track(new Socket(this, near.peer, near.owner));
     near.other = far;
     far.other = near;
     this.#hosts.get(near.peer)!.accept(far);
