@@ -56,7 +56,7 @@ const topics = {
   "quorum size": "glossary.html#quorum",
   "even number of nodes": "glossary.html#quorum",
   "randomized election timeout": "algorithms/raft.html",
-  "zero downtime deployment": "production/upgrading.html#every-upgrade",
+  "zero downtime deployment": "production/before-production.html#rolling-upgrade",
   "singleton worker": "guides/keep-a-leader.html",
   "zombie leader": "production/guarantees.html#a-paused-leader-acts-late",
   "failure detector": "glossary.html#failure-detector",

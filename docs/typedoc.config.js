@@ -29,7 +29,11 @@ const config = {
   router: "interregnum",
   readme: "../README.md",
   // Their places in the navigation: typedoc/groups.ts.
-  projectDocuments: ["*.md", "{guides,production,concepts,algorithms,invariants,reference,generated}/**/*.md"],
+  projectDocuments: [
+    "*.md",
+    "../CHANGELOG.md",
+    "{guides,production,concepts,algorithms,invariants,reference,generated}/**/*.md",
+  ],
   customCss: "generator/style.css",
   customJs: "generator/script.js",
   highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "md", "python", "sql"],

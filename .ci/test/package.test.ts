@@ -91,6 +91,10 @@ test("The sizes were recorded for this version: if not, `npx tsx .ci/record-size
   expect(sizesPage).toContain(`measured for version ${version}.`);
 });
 
+test("The changelog has a section for this version", () => {
+  expect(contents.get("CHANGELOG.md")).toContain(`\n## ${version}\n`);
+});
+
 /** The most bytes of each entry, minified and compressed: 1.5 times its size in the last release. */
 const heaviest: Readonly<Record<string, number>> = Object.fromEntries(
   [...sizesPage.matchAll(/^\| `(.+?)` \|.*\| ([\d.]+) \|$/gm)].map(([, name, kB]) => [name, 1.5 * Number(kB) * 1000]),

@@ -7,7 +7,7 @@ import { contents, files } from "../../.ci/test/sources.ts";
 const markdown = new MarkdownIt({ html: true });
 const pages = new Map(
   files
-    .filter((file) => /^(README|\.github\/.*|docs\/.*)\.md$/.test(file))
+    .filter((file) => /^(README|CHANGELOG|\.github\/.*|docs\/.*)\.md$/.test(file))
     .map((file) => [file, markdown.render(contents.get(file)!)]),
 );
 
@@ -55,9 +55,10 @@ test("Each place that a page of invariants had in version 0.5.0 is still there",
 });
 
 test("The package has the pages and pictures that the README leads to", () => {
-  expect(JSON.parse(contents.get("package.json")!).files).toContain("docs/**/*.{md,png,svg}");
+  const { files: packed } = JSON.parse(contents.get("package.json")!);
+  expect(packed).toEqual(expect.arrayContaining(["docs/**/*.{md,png,svg}", "CHANGELOG.md"]));
   const local = links.filter(({ file, link }) => file === "README.md" && !/^(https?:|#)/.test(link));
-  expect(local.filter(({ link }) => !/^(docs\/.*\.(md|png|svg)|LICENSE)(#|$)/.test(link))).toEqual([]);
+  expect(local.filter(({ link }) => !/^(docs\/.*\.(md|png|svg)|CHANGELOG\.md|LICENSE)(#|$)/.test(link))).toEqual([]);
 });
 
 test("The package has each file to whose lines a page links", () => {

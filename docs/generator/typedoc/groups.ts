@@ -33,7 +33,7 @@ export const groups: readonly Group[] = [
   {
     title: "In production",
     folder: "production",
-    first: ["guarantees", "before-production", "membership", "known-limits", "troubleshooting", "upgrading"],
+    first: ["guarantees", "before-production", "membership", "known-limits", "troubleshooting"],
   },
   { title: "Concepts", folder: "concepts", first: ["which-algorithm", "exploring", "matrix", "glossary"] },
   { title: "Algorithms", folder: "algorithms", first: [] },

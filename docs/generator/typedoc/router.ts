@@ -26,6 +26,7 @@ export class SiteRouter extends KindRouter {
     if (!reflection.isDocument()) return super.getIdealBaseName(reflection);
     return fileOf(reflection, reflection.project)
       .replace(/^generated\//, "")
+      .replace("../CHANGELOG.md", "changelog.md")
       .replace(/\bREADME\.md$/, "index.md")
       .replace(/\.md$/, "");
   }
