@@ -8,6 +8,8 @@ import { release } from "./release.ts";
 
 const hourMs = 3_600_000;
 const quiet = { name: "invoices", onError() {}, onWarning() {} };
+/** Only the release has this option on a schedule. */
+const takingOver = { takeOver: true };
 const today = await importEntry<typeof Host>("today", "hosts/store");
 const before = await importEntry<typeof Host>(release, "hosts/store");
 
@@ -102,6 +104,29 @@ test(`Version ${release} keeps the count of attempts, and shares a job that has 
 
   const last = await before.readLastRun(job);
   assert.deepEqual([last?.status, Number(last?.at), Number(last?.next)], ["failed", Date.now(), Date.now() + hourMs]);
-  assert.equal((await before.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
+  assert.equal((await before.runDue({ ...job, ...takingOver }, () => {})).hasRun, true);
   assert.deepEqual(await retry(), { hasRun: false, reason: "done" });
+});
+
+test(`Version ${release} shares a schedule while retries replaces takeOver`, async ({ mock }) => {
+  mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
+  const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
+  const attempts: string[] = [];
+  const failOnce = (side: string) => (run: Host.ScheduledRun) => {
+    attempts.push(`${side} ${run.attempt}`);
+    if (run.attempt === 1) throw new Error("down");
+  };
+  const old = (): Promise<unknown> => before.runDue({ ...job, ...takingOver }, failOnce("old"));
+  const retrying = (): Promise<unknown> => today.runDue({ ...job, retries: 3, retryDelayMs: 0 }, failOnce("new"));
+  const plain = (): Promise<unknown> => today.runDue(job, failOnce("plain"));
+  for (const [first, second] of [
+    [old, retrying],
+    [retrying, old],
+    [plain, old],
+  ] as const) {
+    await assert.rejects(first());
+    for (const call of [plain, second, first, second]) await call();
+    mock.timers.setTime(Date.now() + hourMs);
+  }
+  assert.deepEqual(attempts, ["old 1", "new 2", "new 1", "old 2", "plain 1", "old 2"]);
 });

@@ -27,7 +27,6 @@ export const sources: Readonly<Record<string, Source>> = {
     links: {
       catchUp: "#if-a-slot-is-missed",
       retries: "#retry-with-backoff",
-      takeOver: "#retry-with-backoff",
       tickMs: "#options-of-runonce",
       signal: "#stop-long-work-for-a-deployment",
     },

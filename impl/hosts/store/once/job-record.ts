@@ -1,15 +1,13 @@
 /**
  * The record of a job in a store. Every store keeps a holder as text, so that has the status, the slot and the runner:
- * `done 2026-01-01T03:00:00.000Z web-1_…`. If the run counts for another time, ` for TIME` follows. If a run
- * has a longer lease than an election, ` with MS ms more at TIME` follows. Version 0.2.0 takes both as a part of the
- * runner's name.
+ * `done 2026-01-01T03:00:00.000Z web-1_…`. These parts may follow, in this order:
  *
- * Before those two stands ` next TIME of ID` for each schedule of the job, the last writer's first. Releases up to
- * 0.3.0 take these as a part of the runner's name, too. Until its first run, such a job has a failed run of `nobody`,
- * since they know no status for that.
+ * - ` attempt 2 at TIME` or ` attempt 2 (1 died) at TIME`, if a schedule has counted the attempts of the slot
+ * - ` next TIME of ID` for each schedule of the job, the last writer's first
+ * - ` for TIME`, if the run counts for another time
+ * - ` with MS ms more at TIME`, if the run has a longer lease than an election
  *
- * If the attempts of a slot are counted, ` attempt 2 at TIME` or ` attempt 2 (1 died) at TIME` follows the runner at
- * once. Version 0.4.0 takes that as a part of the name, and so keeps it when it records a death or announces a slot.
+ * Until its first run, a job with a schedule has a failed run of `nobody`.
  */
 
 import { checksum } from "../../checksum.ts";

@@ -18,7 +18,7 @@ export interface LastRun {
    */
   readonly status: "running" | "done" | "failed";
   readonly epoch: number;
-  /** Which attempt of its slot it is, from 1. A run with `retries` always has it, and a run of {@link runOnce} never. */
+  /** Which attempt of its slot it is, from 1. It is absent if the record has no count, as after {@link runOnce}. */
   readonly attempt?: number;
   /** The name of the machine on which it has run. */
   readonly runner: string;
@@ -77,6 +77,6 @@ export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name"
   const next = chosen && new Date(chosen.next);
   const ofSchedule = { ...(next && { next }), ...(attempts && { attempt: attempts.count }) };
   if (runner !== nobody) return { at: new Date(slot), status, epoch, runner: labelOf(runner), ...ofSchedule };
-  // A program that was written for `runOnce` knows no other status.
+  // Only the signature with `cron` has the status `new`.
   return next && id !== null ? { at: next, status: "new", epoch, runner: "", next } : null;
 }

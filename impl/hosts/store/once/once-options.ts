@@ -122,7 +122,6 @@ export interface RunOnceOptions extends WarningOptions {
 export const jobKinds = {
   store: "object",
   name: "string",
-  takeOver: "risk",
   maxRunMs: "number",
   graceMs: "number",
   tickMs: "number",
@@ -132,11 +131,17 @@ export const jobKinds = {
   onWarning: "function",
 } as const;
 
-const kinds = { ...jobKinds, at: "unknown", everyMs: "number", toleranceMs: "number", repair: "risk" } as const;
+const kinds = {
+  ...jobKinds,
+  at: "unknown",
+  everyMs: "number",
+  takeOver: "risk",
+  toleranceMs: "number",
+  repair: "risk",
+} as const;
 
 /** The shared options with their defaults. */
 export type JobSettings = ReturnType<typeof checkedOptions> & {
-  readonly takeOver: boolean;
   readonly maxRunMs: number;
   readonly signal: AbortSignal | undefined;
 };
@@ -146,6 +151,7 @@ export type OnceSettings = JobSettings & {
   readonly atMs: number;
   /** 0 if it was not given. */
   readonly everyMs: number;
+  readonly takeOver: boolean;
   readonly toleranceMs: number;
   /** The interval that decides which times are one slot; 0 if only the tolerance does. */
   readonly slotEveryMs: number;
@@ -173,7 +179,7 @@ export function checkJobOptions(
   of: JobFunction,
 ): JobSettings {
   const refuse = (what: string): HostError => new HostError("option", `${of}: ${what}`);
-  const { takeOver = false, maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, ...common } = options;
+  const { maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, ...common } = options;
   const checked = checkedOptions(common, of, nodeNaming, locateJob);
   if (!(maxRunMs > 0)) {
     throw refuse(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
@@ -184,13 +190,13 @@ export function checkJobOptions(
     throw refuse("signal is no AbortSignal\nGive the signal of an AbortController.");
   }
   if (typeof work !== "function") throw refuse("the work is no function\nGive it as the second argument.");
-  return { ...checked, takeOver, maxRunMs, signal, graceMs: graceMs ?? checked.graceMs };
+  return { ...checked, maxRunMs, signal, graceMs: graceMs ?? checked.graceMs };
 }
 
 /** @throws HostError `option` */
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
   const options = readOptions(given, kinds, describeCaller("runOnce"));
-  const { at, everyMs, toleranceMs, repair = false, ...common } = options;
+  const { at, everyMs, takeOver = false, toleranceMs, repair = false, ...common } = options;
   const checked = checkJobOptions(common, work, "runOnce");
   if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {
     throw fail(`everyMs is ${everyMs}\nGive the interval of the job in milliseconds, from 10 to ten years.`);
@@ -203,6 +209,7 @@ export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSett
   const mostAheadMs = everyMs === undefined ? 32 * dayMs : everyMs + skewMs;
   const settings: OnceSettings = {
     ...checked,
+    takeOver,
     repair,
     mostAheadMs,
     atMs: readSlot(at),

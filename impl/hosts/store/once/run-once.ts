@@ -99,8 +99,8 @@ export async function runOnce<Value>(
 export interface Turn {
   readonly over: StoredJob | null;
   readonly announced: readonly Announcement[];
-  /** They include this run; `null` if the record shall not count them. */
-  readonly attempts: Attempts | null;
+  /** They include this run. */
+  readonly attempts: Attempts;
   /** Whether the call goes on, although the store has failed for 18 ticks. */
   isPatient(): boolean;
 }
@@ -223,8 +223,8 @@ class OnceRunner<Value> {
         this.#tenure = tenure;
         break;
       case "start":
-        // With `retries`, the schedule has reported that this attempt would follow.
-        if (this.#turn === null || this.#settings.takeOver) this.#reports.noteStart(effect.previous, this.#state.own!);
+        // A schedule has reported already how the previous run has ended.
+        if (this.#turn === null) this.#reports.noteStart(effect.previous, this.#state.own!);
         void this.#run(effect.epoch);
         break;
       case "abort":
@@ -275,7 +275,7 @@ class OnceRunner<Value> {
     // A call by hand must not make a schedule forget its open slots.
     const announced = this.#turn?.announced ?? this.#last?.announced ?? [];
     const atMs = Date.now();
-    const attempts = this.#turn?.attempts ? { ...this.#turn.attempts, atMs } : null;
+    const attempts = this.#turn === null ? null : { ...this.#turn.attempts, atMs };
     const holder = formatHolder(record, { ms: reserveMs, atMs }, { announced, attempts });
     const leaseMs = leaseTicks * tickMs + reserveMs;
     const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs }, over);

@@ -5,7 +5,7 @@ import { checkJobOptions, type JobSettings, jobKinds, type RunOnceOptions } from
 import { describeAmbiguity } from "./ambiguity.ts";
 import { type Calendar, createCalendar } from "./calendar.ts";
 import type { CatchUp } from "./plan.ts";
-import { createRetryRule, noRetry, type RetryRule, takeOverRule } from "./retry.ts";
+import type { RetryRule } from "./retry.ts";
 
 /** A job for {@link runOnSchedule} and {@link runDue}. */
 export interface ScheduledJob
@@ -38,15 +38,6 @@ export interface ScheduledJob
    * @defaultValue 15,000
    */
   readonly retryDelayMs?: number;
-  /**
-   * Whether other processes repeat a slot that has failed. Prefer `retries`; the two cannot be combined.
-   *
-   * @remarks
-   * Each process tries once and without a pause, also one that starts later. The slot is given up after ten attempts
-   * whose process has died.
-   * @defaultValue `false`
-   */
-  readonly takeOver?: boolean;
   /**
    * How often the runner writes and the others read during a run, in whole milliseconds from 10 to 600,000.
    * @defaultValue as for `runOnce`
@@ -88,6 +79,12 @@ export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedu
   const misspelled = ["timezone", "tz"].find((name) => Object(job)[name] !== undefined);
   if (misspelled !== undefined && job.timeZone === undefined)
     throw fail(`there is no option ${misspelled}\nWrite timeZone.`);
+  // `runOnce` has this option. A job that ignored it would lose the slots that fail.
+  if (Object(job).takeOver) {
+    throw fail(
+      "there is no option takeOver\nWrite retries: 3, for example. It repeats a slot whose work has failed, or whose process has died.",
+    );
+  }
   const options = readOptions(job, kinds, describeCaller(of));
   const { cron, timeZone = "UTC", catchUp = "latest", retries, retryDelayMs, ...common } = options;
   const settings = checkJobOptions(common, work, of);
@@ -106,18 +103,13 @@ export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedu
 }
 
 function readRetryRule(job: ScheduledJob, fail: (what: string) => Error): RetryRule {
-  const { retries, retryDelayMs = 15_000, takeOver } = job;
-  if (retries === undefined) return takeOver ? takeOverRule : noRetry;
-  if (takeOver) {
-    throw fail(
-      "both retries and takeOver are set\nLeave out takeOver: retries also repeats a run whose process has died.",
-    );
-  }
+  const { retries, retryDelayMs = 15_000 } = job;
+  if (retries === undefined) return { mostAttempts: 1, delayMs: 0 };
   if (!(Number.isSafeInteger(retries) && retries >= 0)) {
     throw fail(`retries is ${retries}\nGive a whole number from 0, such as 3.`);
   }
   if (!(retryDelayMs >= 0 && retryDelayMs <= mostDelayMs)) {
     throw fail(`retryDelayMs is ${retryDelayMs}\nGive milliseconds from 0 to 30 days, such as 15000 for 15 seconds.`);
   }
-  return createRetryRule(retries, Math.ceil(retryDelayMs));
+  return { mostAttempts: retries + 1, delayMs: Math.ceil(retryDelayMs) };
 }

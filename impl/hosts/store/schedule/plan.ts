@@ -7,7 +7,7 @@
  */
 import { type AnnouncedJob, type Announcement, type Attempts, nobody, skewMs } from "../once/job-record.ts";
 import type { Calendar } from "./calendar.ts";
-import { findRetryTime, firstAttempt, hasAttemptLeft, isRetryPromised, type RetryRule, readAttempts } from "./retry.ts";
+import { findRetryTime, firstAttempt, hasAttemptLeft, type RetryRule, readAttempts } from "./retry.ts";
 
 /** Which slots still run if they could not begin on time. */
 export type CatchUp = "latest" | "all" | "none";
@@ -45,8 +45,6 @@ export interface Planner {
   readonly isPunctual: boolean;
   /** The first slot that may still be open; `null` until it has carried out a plan. */
   readonly open: number | null;
-  /** The slot that it has run last. With `takeOver`, it leaves that slot to the others. */
-  readonly tried: number | null;
 }
 
 export interface Run {
@@ -80,10 +78,6 @@ export type Action =
       readonly type: "watch";
     }
   | {
-      /** The run of this process has failed, and the others get the time of a lease to repeat it. */
-      readonly type: "yield";
-    }
-  | {
       /** The last run is for a time in the future. */
       readonly type: "refuse";
     };
@@ -100,8 +94,7 @@ export interface Plan {
   readonly unknownSince?: number;
 }
 
-/** @param isExpired - whether the record has stayed the same for its whole lease */
-export function makePlan(planner: Planner, record: AnnouncedJob | null, now: number, isExpired: boolean): Plan {
+export function makePlan(planner: Planner, record: AnnouncedJob | null, now: number): Plan {
   const { calendar, retry } = planner;
   const last = record?.runner === nobody ? null : record;
   const announced = readAnnouncement(calendar, record, now);
@@ -116,13 +109,10 @@ export function makePlan(planner: Planner, record: AnnouncedJob | null, now: num
 
   const unfinished = last?.status === "failed" && hasAttemptLeft(retry, readAttempts(last)) ? last : null;
   const repeat = unfinished && findRepeat(planner, unfinished, open, now);
-  const isTried = retry.option === "takeOver" && repeat?.slot === planner.tried;
-  if (isTried && open <= now && !isExpired) return { action: { type: "yield" }, open };
-  const action = repeat !== null && !isTried ? repeat : chooseAction(planner, record, open, now);
+  const action = repeat ?? chooseAction(planner, record, open, now);
   const reached = action.type === "run" ? action.slot : action.type === "announce" ? action.next : open;
   const unknownSince = record === null ? open : findUnknown(calendar, record, announced, expected);
-  const isPromised = unfinished !== null && isRetryPromised(retry, readAttempts(unfinished));
-  const isAbandoned = isPromised && repeat === null && action.type !== "sleep";
+  const isAbandoned = unfinished !== null && repeat === null && action.type !== "sleep";
   return {
     action,
     open,

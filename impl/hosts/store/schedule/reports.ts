@@ -5,7 +5,7 @@ import { type Attempts, formatTime } from "../once/job-record.ts";
 import type { JobRecord } from "../once/once.ts";
 import type { ScheduleSettings } from "./options.ts";
 import { mostCaughtUp, type Pause, type Plan } from "./plan.ts";
-import { hasAttemptLeft, isRetryPromised, measurePause } from "./retry.ts";
+import { hasAttemptLeft, measurePause } from "./retry.ts";
 
 /**
  * Slots go to `onWarning`. They are reported before the record changes, so a program that ends in `onError` would end
@@ -41,13 +41,13 @@ export class ScheduleReports {
 
   noteFailure(slot: number, attempts: Attempts): void {
     const run = `the run of ${this.#job} for ${formatTime(slot)}`;
-    if (isRetryPromised(this.#settings.retry, attempts)) this.#noteRetry(`${run} did not succeed`, attempts);
+    if (hasAttemptLeft(this.#settings.retry, attempts)) this.#noteRetry(`${run} did not succeed`, attempts);
     else this.#warn(`${run} has failed`, this.#describeSequel(attempts));
   }
 
   noteDeath(record: JobRecord, attempts: Attempts): void {
     const death = `${this.#describeRun(record)} has recorded no end`;
-    if (isRetryPromised(this.#settings.retry, attempts)) this.#noteRetry(death, attempts);
+    if (hasAttemptLeft(this.#settings.retry, attempts)) this.#noteRetry(death, attempts);
     else this.#warn(`${death}, and counts as failed`, this.#describeSequel(attempts));
   }
 
@@ -101,12 +101,8 @@ export class ScheduleReports {
   }
 
   #describeSequel(attempts: Attempts): string {
-    const { retry } = this.#settings;
-    if (hasAttemptLeft(retry, attempts)) {
-      return "A process that has not tried this slot repeats it, unless a later slot comes first or the schedule has changed.";
-    }
     const remedy = "Find out how much of its work was done.";
-    if (retry.option === null) return `${remedy} With retries: 3, such a run is repeated.`;
+    if (this.#settings.retry.mostAttempts === 1) return `${remedy} With retries: 3, such a run is repeated.`;
     return `Attempt ${attempts.count} was the last one, and the schedule goes on. ${remedy}`;
   }
 

@@ -1,43 +1,24 @@
-/** The rule for whether and when a slot that has failed runs again. `retries` and `takeOver` only set its numbers. */
+/** The rule for whether and when a slot that has failed runs again. */
 import { type AnnouncedJob, type Attempts, skewMs } from "../once/job-record.ts";
 
 export interface RetryRule {
-  readonly option: "retries" | "takeOver" | null;
   readonly mostAttempts: number;
-  /** The most attempts whose process has died. */
-  readonly mostDeaths: number;
   /** The pause after the first attempt. */
   readonly delayMs: number;
 }
 
-const unlimited = Number.POSITIVE_INFINITY;
-
 /** The pause stops growing at 64 times the first one. Otherwise the twentieth would last for months. */
 const mostDoublings = 6;
 
-export const noRetry: RetryRule = { option: null, mostAttempts: 1, mostDeaths: unlimited, delayMs: 0 };
-
-/** Each process tries once. That alone is no limit if the work ends its process, and a supervisor starts a new one. */
-export const takeOverRule: RetryRule = { option: "takeOver", mostAttempts: unlimited, mostDeaths: 10, delayMs: 0 };
-
-export function createRetryRule(retries: number, delayMs: number): RetryRule {
-  return { option: "retries", mostAttempts: retries + 1, mostDeaths: unlimited, delayMs };
-}
-
 export const firstAttempt: Attempts = { count: 1, deaths: 0 };
 
-/** A record without a count, such as one of version 0.4.0 or of `runOnce`, stands for one attempt. */
+/** A record without a count, such as one of `runOnce`, stands for one attempt. */
 export function readAttempts(record: AnnouncedJob): Attempts {
   return record.attempts ?? firstAttempt;
 }
 
-export function hasAttemptLeft(rule: RetryRule, { count, deaths }: Attempts): boolean {
-  return count < rule.mostAttempts && deaths < rule.mostDeaths;
-}
-
-/** Whether the slot does not count as failed yet. With `takeOver`, there may be no process left that would try it. */
-export function isRetryPromised(rule: RetryRule, attempts: Attempts): boolean {
-  return rule.option === "retries" && hasAttemptLeft(rule, attempts);
+export function hasAttemptLeft({ mostAttempts }: RetryRule, { count }: Attempts): boolean {
+  return count < mostAttempts;
 }
 
 /** The pause after these attempts, in milliseconds. */

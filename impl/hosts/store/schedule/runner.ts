@@ -22,7 +22,7 @@ import { DuplicateWatch } from "./duplicates.ts";
 import type { ScheduleSettings } from "./options.ts";
 import { type Announce, findSlot, listAnnouncements, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
 import { ScheduleReports } from "./reports.ts";
-import { isRetryPromised, readAttempts } from "./retry.ts";
+import { hasAttemptLeft, readAttempts } from "./retry.ts";
 import { listenForAbort } from "./shared-signal.ts";
 
 /** What the work of {@link runOnSchedule} and {@link runDue} gets. */
@@ -77,16 +77,7 @@ export class ScheduleRunner<Value> {
     this.#settings = settings;
     this.#work = work;
     this.#stays = stays;
-    this.#planner = {
-      calendar,
-      catchUp,
-      retry,
-      startedAt: Date.now(),
-      ownSlot,
-      isPunctual: stays,
-      open: null,
-      tried: null,
-    };
+    this.#planner = { calendar, catchUp, retry, startedAt: Date.now(), ownSlot, isPunctual: stays, open: null };
     this.#reports = new ScheduleReports(settings);
     this.#questions = new Questions(store, locateJob(name), tickMs, settings);
     // Calls of `runDue` may overlap each other and a schedule.
@@ -129,7 +120,7 @@ export class ScheduleRunner<Value> {
         this.#seen = { version: record?.version, sinceMs: hostTime.steadyMs() };
       }
       const isExpired = stored !== null && askedMs - this.#seen.sinceMs >= measureLease(stored, Date.now());
-      return { ...makePlan(this.#planner, record, Date.now(), isExpired), record, isExpired };
+      return { ...makePlan(this.#planner, record, Date.now()), record, isExpired };
     }
   }
 
@@ -156,9 +147,6 @@ export class ScheduleRunner<Value> {
       case "watch":
         await (look.isExpired ? this.#recordDeath(record!) : this.#watch(record!, open));
         return null;
-      case "yield":
-        await this.#sleep(this.#settings.tickMs);
-        return null;
       case "refuse":
         this.#fail(this.#reports.describeFuture(record!));
         await this.#sleepUntil(calendar.next(Date.now()));
@@ -168,24 +156,22 @@ export class ScheduleRunner<Value> {
 
   async #run(chosen: Run, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
     const { slot, recordedAs, attempts } = chosen;
-    const { calendar, retry } = this.#settings;
+    const { calendar } = this.#settings;
     const next = calendar.next(slot);
     let hasBegun = false;
     const isStillDue = (): boolean => {
-      const { action } = makePlan(this.#planner, over, Date.now(), true);
+      const { action } = makePlan(this.#planner, over, Date.now());
       return action.type === "run" && action.slot === slot;
     };
     // Only this process can tell that its write without an answer has started no work, or that the work is done.
     const isPatient = (): boolean => this.#stays && !this.#isClosed && (hasBegun || isStillDue());
     const announced = listAnnouncements(this.#planner, over, chosen, Date.now());
-    // Other jobs keep the records of version 0.4.0, which would show the count as a part of the runner's name.
-    const isCounted = retry.option === "retries" || attempts.count > 1;
-    const turn = { over, announced, attempts: isCounted ? attempts : null, isPatient };
+    const turn = { over, announced, attempts, isPatient };
     try {
       const result = await runTurn(describeRun(this.#settings, recordedAs, next - slot), turn, (run) => {
         hasBegun = true;
         this.#failingSinceMs = null;
-        this.#planner = { ...this.#planner, open: next, tried: slot };
+        this.#planner = { ...this.#planner, open: next };
         return this.#callWork(run, chosen);
       });
       return result.hasRun ? { slot, result } : null;
@@ -214,7 +200,7 @@ export class ScheduleRunner<Value> {
   #noteFailure({ slot, attempts }: Run): void {
     this.#reports.noteFailure(slot, attempts);
     // The slot stays open, in case the store loses the record of this attempt.
-    if (isRetryPromised(this.#settings.retry, attempts)) this.#planner = { ...this.#planner, open: slot };
+    if (hasAttemptLeft(this.#settings.retry, attempts)) this.#planner = { ...this.#planner, open: slot };
   }
 
   #noteRecord(record: Pick<AnnouncedJob, "epoch" | "version">): void {
@@ -248,9 +234,8 @@ export class ScheduleRunner<Value> {
   async #recordDeath(record: AnnouncedJob): Promise<void> {
     const { count, deaths } = readAttempts(record);
     const attempts = { count, deaths: deaths + 1, atMs: record.attempts?.atMs ?? record.slot };
-    const isCounted = this.#settings.retry.option !== null || record.attempts !== null;
     this.#reports.noteDeath(record, attempts);
-    await this.#write({ ...record, status: "failed", attempts: isCounted ? attempts : null }, record.version);
+    await this.#write({ ...record, status: "failed", attempts }, record.version);
   }
 
   async #write(run: JobRecord & ScheduleNotes, over: string | null): Promise<boolean> {
@@ -303,5 +288,5 @@ export class ScheduleRunner<Value> {
 /** A run as `runOnce` sees it: the time is exact, and the interval only sets its deadlines. */
 function describeRun(settings: ScheduleSettings, atMs: number, everyMs: number): OnceSettings {
   const exact = { toleranceMs: 0, slotEveryMs: 0, isToleranceDefault: false, repair: false, mostAheadMs: 0 };
-  return { ...settings, ...exact, atMs, everyMs, signal: undefined };
+  return { ...settings, ...exact, atMs, everyMs, takeOver: false, signal: undefined };
 }

@@ -4,7 +4,7 @@ import { june, passUntil, Service, sleep } from "./service.ts";
 
 let service: Service;
 /** The number of each attempt, and its whole seconds since its slot. */
-let begun: [number | undefined, number][];
+let begun: [number, number][];
 
 beforeEach(() => {
   vi.useFakeTimers({ now: june("01T02:59:30") });
@@ -79,23 +79,14 @@ test("Restarts neither add attempts nor change the pauses, and a pause holds up 
 });
 
 describe.each(["start", "ask"] as const)("A slot that kills each process (%s)", (how) => {
-  test.each([
-    [{ retries: 3 }, 4],
-    [{ takeOver: true }, 10],
-  ])("is given up with %j after %d attempts", async (options, attempts) => {
+  test("is given up after its retries", async () => {
     await passUntil("01T02:59:59");
-    startCrashing(how, { ...options, cron: "*/10 * * * *", catchUp: "all", tickMs: 10_000 });
+    startCrashing(how, { retries: 3, cron: "*/10 * * * *", catchUp: "all", tickMs: 10_000 });
     await passUntil("01T03:25");
-    expect(listAttempts()).toEqual(Array.from({ length: attempts }, (_, index) => index + 1));
+    expect(listAttempts()).toEqual([1, 2, 3, 4]);
     expect(service.completed[0]).toBe("01T03:10");
     expect(service.warnings).toContainEqual(expect.stringMatching(/01T03:00 .* counts as failed/));
   });
-});
-
-test("With takeOver, attempts that throw have no limit", async () => {
-  for (let copy = 0; copy < 12; copy++) service.start({ takeOver: true }, fail);
-  await passUntil("01T03:01");
-  expect(listAttempts().at(-1)).toBe(12);
 });
 
 test("A run outlasts an outage of the store", async () => {

@@ -59,17 +59,17 @@ test("A call runs no slot from before the job was started", async () => {
   expect(await askAt(["01T01:00"])).toEqual(["too-old"]);
 });
 
-test("A call throws what its work throws, and only one with takeOver repeats that", async () => {
+test("A call throws what its work throws, and only one with retries repeats that", async () => {
   const first = service.ask({}, fail);
   expect(await askAt(["01T01:00"])).toEqual(["failed"]);
-  expect(await askAt(["01T02:00", "01T02:00:01"], { takeOver: true })).toEqual(["ran", "done"]);
+  expect(await askAt(["01T02:00", "01T02:00:01"], { retries: 1 })).toEqual(["ran", "done"]);
   expect(first.result).toBe("Error: the disk is full");
 });
 
 test("A slot that always fails does not hold up the later ones", async () => {
   service.ask({}, fail);
   await passUntil("02T03:00");
-  const call = service.ask({ takeOver: true, catchUp: "all" }, ({ at }) => at.getUTCDate() === 31 && fail());
+  const call = service.ask({ retries: 1, catchUp: "all" }, ({ at }) => at.getUTCDate() === 31 && fail());
   await passUntil("02T04:00");
   expect([call.result, service.completed]).toEqual(["Error: the disk is full", ["01T03:00", "02T03:00"]]);
 });

@@ -91,8 +91,8 @@ test.each([2, 3])(
       service.isDown = answer === `v${write}`;
       return service.isDown ? fail() : answer;
     };
-    service.start({ takeOver: true });
-    service.start({ takeOver: true });
+    service.start({ retries: 3 });
+    service.start({ retries: 3 });
     await passUntil("01T03:10");
     service.isDown = false;
     await passUntil("01T04:00");
@@ -101,24 +101,25 @@ test.each([2, 3])(
   },
 );
 
-test.each([false, true])("With takeOver: %s, a later copy finds a run that was killed", async (takeOver) => {
-  const first = service.start({ takeOver });
+test.each([0, 1])("With %d retries, a later copy finds a run that was killed", async (retries) => {
+  const first = service.start({ retries });
   await passUntil("01T03:00:01");
   first.kill();
   await passUntil("01T03:01");
-  service.start({ takeOver });
+  service.start({ retries });
   await passUntil("01T03:12");
-  expect(service.completed).toEqual(takeOver ? ["01T03:00"] : []);
-  expect(service.warnings[0]).toMatch(/for 01T03:00 on .* has recorded no end, and counts as failed/);
-  expect(await readLastRun(service.job)).toMatchObject({ status: takeOver ? "done" : "failed" });
+  expect(service.completed).toEqual(retries > 0 ? ["01T03:00"] : []);
+  const sequel = retries > 0 ? " in attempt 1 of 2" : ", and counts as failed";
+  expect(service.warnings[0]).toMatch(new RegExp(`for 01T03:00 on .* has recorded no end${sequel}`));
+  expect(await readLastRun(service.job)).toMatchObject({ status: retries > 0 ? "done" : "failed" });
 });
 
 test.each([
-  [false, 1],
-  [true, 2],
-])("With takeOver: %s, two copies try work that throws %d times a night", async (takeOver, tries) => {
-  service.start({ takeOver }, fail);
-  service.start({ takeOver }, fail);
+  [0, 1],
+  [1, 2],
+])("With %d retries, two copies try work that throws %d times a night", async (retries, tries) => {
+  service.start({ retries }, fail);
+  service.start({ retries }, fail);
   await passUntil("02T04:00");
   expect(service.errors).toEqual(Array(2 * tries).fill("Error: the disk is full"));
   expect(service.warnings).toContain('the run of the job "fees" for 02T03:00 has failed');
@@ -227,17 +228,6 @@ test("A call with a mistyped schedule stops neither the alarm nor the catching u
   expect(service.completed).toEqual(["01T03:00", "02T03:00"]);
 });
 
-test("A copy whose run fails while it catches up lets another copy repeat it", async () => {
-  const job = { catchUp: "all", takeOver: true } as const;
-  setTimeout(service.start(job).stop, 1_000);
-  await passUntil("03T12:00");
-  service.start(job, () => sleep(2_500).then(fail));
-  service.start(job);
-  await passUntil("03T13:00");
-  expect(service.errors).toContain("Error: the disk is full");
-  expect(service.completed).toEqual(["01T03:00", "02T03:00", "03T03:00"]);
-});
-
 test("A yearly job outlasts the limit of a timer", { tags: ["long", "gate"] }, async () => {
   service.start({ cron: "0 0 1 8 *" });
   await vi.advanceTimersByTimeAsync(62 * 86_400_000);
@@ -343,7 +333,9 @@ test.each([
   [{ timeZone: "" }, 'timeZone is ""'],
   [{ timezone: "Europe/Berlin" }, "Write timeZone"],
   [{ catchUp: true }, "catchUp is true"],
-  [{ retries: 3, takeOver: true }, "both retries and takeOver"],
+  [{ takeOver: true }, "no option takeOver\nWrite retries"],
+  [{ takeOver: "yes" }, "no option takeOver"],
+  [{ retries: 3, takeOver: true }, "no option takeOver"],
   [{ retries: -1 }, "retries is -1"],
   [{ retries: 1.5 }, "retries is 1.5"],
   [{ retries: true }, "retries is true"],
@@ -354,4 +346,11 @@ test.each([
 ])("%j is refused at the call", async (options, words) => {
   const call = runOnSchedule({ ...service.job, ...options } as ScheduledJob, () => {});
   await expect(call).rejects.toMatchObject({ code: "option", message: expect.stringContaining(words) });
+});
+
+test("A schedule with takeOver: false runs, and warns of that option", async () => {
+  service.start({ takeOver: false } as Partial<ScheduledJob>);
+  await passUntil("01T03:01");
+  expect(service.completed).toEqual(["01T03:00"]);
+  expect(service.warnings).toEqual([expect.stringContaining("the unknown option takeOver")]);
 });

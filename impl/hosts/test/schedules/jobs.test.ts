@@ -15,7 +15,7 @@ const gapMs = 1_000;
 
 const claims = {
   settled: "each slot is completed or reported",
-  once: "a slot runs again only with retries or takeOver, after a reported failure",
+  once: "a slot runs again only with retries, after a reported failure",
   counted: "a slot has at most retries + 1 attempts, with rising numbers",
   alone: "a run begins only when the one before has ended or was aborted",
   ordered: "slots run in their order, with rising epochs",
@@ -42,7 +42,7 @@ class Witness {
   }
 }
 
-type Options = Pick<ScheduledJob, "catchUp" | "takeOver" | "retries" | "retryDelayMs"> & {
+type Options = Pick<ScheduledJob, "catchUp" | "retries" | "retryDelayMs"> & {
   /** Whether the work of every second slot always throws. So no deviation is needed to reach the last attempt. */
   readonly hasBadSlots?: boolean;
 };
@@ -77,9 +77,9 @@ function createJob(start: typeof runOnSchedule, { hasBadSlots, ...options }: Opt
           return version;
         },
       };
-      const work = async ({ at, attempt = 0, epoch, signal }: ScheduledRun): Promise<void> => {
+      const work = async ({ at, attempt, epoch, signal }: ScheduledRun): Promise<void> => {
         const slot = at.getTime();
-        const mayRepeat = isReported(witness.warnings, slot, options.takeOver ? "failed" : "retried");
+        const mayRepeat = isReported(witness.warnings, slot, "retried");
         self.note(`${at.toISOString()} begins in epoch ${epoch}`);
         self.claim(claims.ordered, slot >= witness.last.slot && epoch > witness.last.epoch);
         self.claim(claims.once, slot !== witness.last.slot || mayRepeat);
@@ -129,7 +129,7 @@ function createJob(start: typeof runOnSchedule, { hasBadSlots, ...options }: Opt
 const retrying = { retries: 2, retryDelayMs: tickMs, hasBadSlots: true };
 
 const settings = (["latest", "all", "none"] as const).flatMap((catchUp) =>
-  [{ takeOver: false }, { takeOver: true }, retrying].map((options) => ({ catchUp, ...options })),
+  [{}, retrying].map((options) => ({ catchUp, ...options })),
 );
 
 describe.each(settings)("With %j", (options) => {
@@ -163,10 +163,10 @@ const planted: readonly Fault[] = [
   ["missed slots are not reported", claims.settled, 1, "runner", "this.#reports.notePlan(look);", ""],
   ["a dead run is not reported", claims.settled, 1, "runner", "this.#reports.noteDeath(record, attempts);", ""],
   ["a restart ignores the record", claims.settled, 1, "plan", "Math.min(announced, ownSlot)", "ownSlot"],
-  ["a failure is always repeated", claims.once, 2, "options", "takeOverRule : noRetry", "noRetry : takeOverRule"],
+  ["a failure is always repeated", claims.once, 2, "plan", " && hasAttemptLeft(retry, readAttempts(last))", ""],
   ["a live run counts as dead", claims.alone, 2, "runner", "look.isExpired ?", "Date.now() >= open ?"],
   ["a run keeps the epoch", claims.ordered, 1, "../once/once", "record.epoch + 1", "record.epoch"],
-  ["one attempt too many", claims.counted, 1, "retry", "retries + 1", "retries + 2", { ...retrying, catchUp: "all" }],
+  ["one attempt too many", claims.counted, 1, "options", "retries + 1", "retries + 2", { ...retrying, catchUp: "all" }],
   [
     "a dead attempt does not count",
     claims.counted,
@@ -176,7 +176,7 @@ const planted: readonly Fault[] = [
     "{ count: count - 1, deaths: deaths",
     { ...retrying, catchUp: "all" },
   ],
-  ["dropped retries are not reported", claims.settled, 1, "plan", "isPromised &&", "false &&", retrying],
+  ["dropped retries are not reported", claims.settled, 1, "plan", "isAbandoned &&", "false &&", retrying],
 ];
 
 test.for(planted)("A planted fault is found: %s", async ([, claim, processes, file, from, to, options = {}]) => {

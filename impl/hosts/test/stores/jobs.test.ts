@@ -91,31 +91,32 @@ describe.each(["PostgreSQL with pg", "Redis with ioredis"])("Over %s", (name) =>
     expect(isReported(warnings, badSlot, "failed")).toBe(true);
   });
 
-  test.skipIf(isPassedOver(kind)).each([
-    { catchUp: "latest", takeOver: false },
-    { catchUp: "all", takeOver: true },
-    { catchUp: "all", retries: 3, retryDelayMs: 100 },
-  ] as const)("with %j, each slot runs once or is reported, and runs do not overlap", async (options) => {
-    const { server, setup } = await prepare(options);
-    const repeats = setup.takeOver === true || setup.retries !== undefined;
-    const halted = await playIncidents(setup, server);
+  test
+    .skipIf(isPassedOver(kind))
+    .each([{ catchUp: "latest" }, { catchUp: "all", retries: 3, retryDelayMs: 100 }] as const)(
+    "with %j, each slot runs once or is reported, and runs do not overlap",
+    async (options) => {
+      const { server, setup } = await prepare(options);
+      const repeats = setup.retries !== undefined;
+      const halted = await playIncidents(setup, server);
 
-    const events = readEvents(setup.file);
-    const warnings = events.flatMap((event) => (event.type === "warning" ? event.message : []));
-    const runs = events.filter((event) => event.type !== "warning");
-    for (let slot = runs[0]!.slot; slot <= runs.at(-1)!.slot; slot += 1_000) {
-      const count = (type: string): number => runs.filter((run) => run.slot === slot && run.type === type).length;
-      const hasFailed = isReported(warnings, slot, "failed") || isReported(warnings, slot, "retried");
-      const mayBeLost = !repeats && (hasFailed || isReported(warnings, slot, "missed"));
-      if (!mayBeLost) expect(count("end")).toBeGreaterThan(0);
-      if (!(repeats && hasFailed)) expect(count("begin")).toBeLessThan(2);
-    }
-    const working = new Set<number>();
-    for (const { type, epoch } of runs.filter((run) => !halted.includes(run.epoch))) {
-      if (type === "begin") working.add(epoch);
-      else working.delete(epoch);
-      expect(working.size).toBeLessThan(2);
-    }
-    expect(warnings.some((warning) => warning.includes("has missed"))).toBe(!repeats);
-  });
+      const events = readEvents(setup.file);
+      const warnings = events.flatMap((event) => (event.type === "warning" ? event.message : []));
+      const runs = events.filter((event) => event.type !== "warning");
+      for (let slot = runs[0]!.slot; slot <= runs.at(-1)!.slot; slot += 1_000) {
+        const count = (type: string): number => runs.filter((run) => run.slot === slot && run.type === type).length;
+        const hasFailed = isReported(warnings, slot, "failed") || isReported(warnings, slot, "retried");
+        const mayBeLost = !repeats && (hasFailed || isReported(warnings, slot, "missed"));
+        if (!mayBeLost) expect(count("end")).toBeGreaterThan(0);
+        if (!(repeats && hasFailed)) expect(count("begin")).toBeLessThan(2);
+      }
+      const working = new Set<number>();
+      for (const { type, epoch } of runs.filter((run) => !halted.includes(run.epoch))) {
+        if (type === "begin") working.add(epoch);
+        else working.delete(epoch);
+        expect(working.size).toBeLessThan(2);
+      }
+      expect(warnings.some((warning) => warning.includes("has missed"))).toBe(!repeats);
+    },
+  );
 });

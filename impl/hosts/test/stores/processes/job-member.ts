@@ -5,7 +5,7 @@ import { runOnSchedule, type ScheduledJob } from "../../../store/index.ts";
 import { endWithParent } from "../../end-with-parent.ts";
 import { storeKinds } from "../servers/kinds.ts";
 
-export interface JobSetup extends Pick<ScheduledJob, "catchUp" | "takeOver" | "retries" | "retryDelayMs"> {
+export interface JobSetup extends Pick<ScheduledJob, "catchUp" | "retries" | "retryDelayMs"> {
   readonly kind: string;
   readonly port: number;
   readonly file: string;
