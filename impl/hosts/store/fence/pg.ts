@@ -1,7 +1,7 @@
 /** The transactions of a fence over a pool of `pg`. */
 import type { EventEmitter } from "node:events";
 import { hostTime } from "../../portable/time.ts";
-import { findConnector, ownListeners } from "../adapters/postgres/postgres-connection.ts";
+import { findConnector } from "../adapters/postgres/postgres-connection.ts";
 import type { CommitCheck, Database } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
@@ -81,7 +81,7 @@ async function ask(pool: PgPool, statement: string): Promise<unknown> {
 function createProbe(pool: PgPool, isCommitting: CommitCheck): Probe {
   const askPool = (): Promise<boolean> => isCommitting((statement) => ask(pool, statement));
   return async (signal) => {
-    const connector = findConnector(pool, spareMarker, true);
+    const connector = findConnector(pool, spareMarker);
     if (connector === null) return askPool();
     try {
       return await lendSpare(pool, connector, signal, (client) => isCommitting((text) => client.query({ text })));
@@ -94,12 +94,11 @@ function createProbe(pool: PgPool, isCommitting: CommitCheck): Probe {
 
 export function overPg(pool: PgPool, isReadOnly: boolean): Database {
   // A successor ends the connection of a paused leader, also in a transaction of Knex or Drizzle.
-  ownListeners.add(outliveConnection);
   if (!pool.listeners("acquire").includes(outliveConnection)) pool.on("acquire", outliveConnection);
   return {
     openRow: (place) => openPostgresRow((statement) => ask(pool, statement), place),
     async raiseBeside(place, epoch, signal) {
-      const connector = findConnector(pool, spareMarker, true);
+      const connector = findConnector(pool, spareMarker);
       if (connector === null) return "blocked";
       return lendSpare(pool, connector, signal, async (client) => {
         const row = await openPostgresRow((text) => client.query({ text }), place);

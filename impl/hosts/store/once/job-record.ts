@@ -111,11 +111,6 @@ function parseAttempts(text: string): ScheduleNotes["attempts"] {
   return count === undefined ? null : { count: Number(count), deaths: Number(deaths), atMs: Date.parse(time) };
 }
 
-/** Whether a record belongs to a job, not to an election. */
-export function isJob(name: string, record: StoredRecord): boolean {
-  return name.endsWith(suffix) && parseJob(record) !== undefined;
-}
-
 export function formatTime(ms: number): string {
   return new Date(ms).toISOString();
 }

@@ -2,7 +2,6 @@
 /** Tests that only apply to PostgreSQL: its table, its settings, and the pool or client of the program. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createStoreElector, type PostgresPool, postgres, postgresTable, runOnce } from "../../store/index.ts";
-import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import { expectRest } from "./rest.ts";
 import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
@@ -164,19 +163,6 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
         election.defer(proxy.close);
         const pool = await open(election, { port: proxy.port, onConnect() {} });
         await expectRest(election, postgres(pool), proxy, 500);
-      }));
-
-    test("a pool with a hook waits for the leader of a release that ignored it", () =>
-      Election.run(async (election) => {
-        await sql("create schema moved");
-        const onConnect = (single: Pool): unknown => single.query({ text: "set search_path to moved" });
-        const [plain, hooked] = [await open(election), await open(election, { onConnect })];
-        await upgradeTo(
-          election,
-          () => postgres(plain, { table: "upgraded" }),
-          () => postgres(hooked, { table: "upgraded" }),
-        );
-        expect(await sql("select count(*) from moved.upgraded")).toBe("1");
       }));
 
     test("the election stays outside the transaction of a client, or says that it cannot", () =>

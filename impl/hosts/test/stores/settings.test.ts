@@ -2,7 +2,6 @@
 /** Stores with other settings than the defaults. */
 import { describe, expect, test } from "vitest";
 import { etcd, type NodeRedisClient, redis, type SqliteDatabase, type Store, sqlite } from "../../store/index.ts";
-import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, until } from "./election.ts";
 import { askEtcd } from "./servers/kinds/etcd.ts";
 import { askRedis, openIoRedis } from "./servers/kinds/redis.ts";
@@ -120,21 +119,6 @@ describe.skipIf(isPassedOver("etcd"))("etcd", { concurrent: true }, () => {
 });
 
 describe.skipIf(isPassedOver("Redis"))("Redis", { concurrent: true }, () => {
-  test("waits for the leader of a release that ignored select", () =>
-    Election.run(async (election) => {
-      const { port, close } = await startRedis();
-      const [plain, selecting] = [await openIoRedis({ port }), await openIoRedis({ port })];
-      election.defer(close);
-      for (const each of [plain, selecting]) election.defer(() => each.disconnect());
-      await selecting.call("select", "3");
-      await upgradeTo(
-        election,
-        () => redis(plain),
-        () => redis(selecting),
-      );
-      expect(await selecting.call("exists", `interregnum:${election.name}`)).toBe(1);
-    }));
-
   test("uses the selected database, and leaves keys of other programs alone", () =>
     Election.run(async (election) => {
       const { port, close } = await startRedis();

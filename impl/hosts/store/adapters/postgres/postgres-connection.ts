@@ -39,7 +39,6 @@ interface Pool {
     verify?(client: Client, done: (error?: unknown) => void): void;
   };
   emit?(event: string, ...values: unknown[]): unknown;
-  listeners?(event: string): readonly object[];
 }
 
 /** How to create a connection, and how to prepare it after its login. */
@@ -61,25 +60,13 @@ export function hasEnded(pool: object): boolean {
   return ["ending", "_ending", "_ended"].some((name) => Reflect.get(pool, name) === true);
 }
 
-/** The listeners that this package adds to pools. They choose no schema. */
-export const ownListeners: WeakSet<object> = new WeakSet();
-
-/** Whether a pool has hooks, in which a program can choose its schema. */
-export function hasHooks(pool: object): boolean {
-  const { Client, options } = pool as Pool;
-  const listeners = ["connect", "acquire"].flatMap((event) => (pool as Pool).listeners?.(event) ?? []);
-  const hasListener = listeners.some((listener) => !ownListeners.has(listener));
-  return Client !== undefined && (hasListener || (options?.onConnect ?? options?.verify) !== undefined);
-}
-
 /**
  * Opens connections like those of a pool or client; `null` if it does not expose its settings.
  *
  * @param marker - the beginning of all statements that are sent over them
- * @param runsHooks - whether the hooks of a pool run on them
  * @param news - gets what the server tells over them
  */
-export function findConnector(pool: object, marker: string, runsHooks: boolean, news?: News): Connector<Client> | null {
+export function findConnector(pool: object, marker: string, news?: News): Connector<Client> | null {
   const recipe = copyPool(pool) ?? copyClient(pool as Client);
   if (recipe === null) return null;
   /** The backend of the last connection that broke, until it is known to be gone. */
@@ -102,7 +89,7 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean, 
         if (backend !== null) await terminate(client, backend, marker);
         signal.throwIfAborted();
         leftover = null;
-        if (runsHooks) await recipe.prepare(client);
+        await recipe.prepare(client);
       };
       const logIn = async (): Promise<void> => {
         await client.connect();

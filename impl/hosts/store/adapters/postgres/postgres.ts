@@ -1,16 +1,8 @@
 import { HostError } from "../../../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
-import { respectEarlierPlace } from "../../earlier-place.ts";
 import { OwnConnection, onAbort } from "../../own-connection.ts";
 import type { Store } from "../../store.ts";
-import {
-  findConnector,
-  hasEnded,
-  hasHooks,
-  hasPasswordFunction,
-  isUsableClient,
-  listSecrets,
-} from "./postgres-connection.ts";
+import { findConnector, hasEnded, hasPasswordFunction, isUsableClient, listSecrets } from "./postgres-connection.ts";
 import type { News } from "./postgres-news.ts";
 import { createPostgresStore, type PostgresLink, type PostgresTableOptions, tableKinds } from "./postgres-sql.ts";
 
@@ -77,19 +69,9 @@ export function postgres(pool: PostgresPool, options: PostgresOptions = {}): Sto
     throw new HostError("option", `postgres: the client belongs to another package\n${remedy}`);
   }
   const { ownConnection = true, ...others } = readAdapterOptions("postgres", options, kinds);
-  const open = (runsHooks: boolean, more: PostgresTableOptions = {}): Store => {
-    const makeLink = (marker: string, news: News): PostgresLink =>
-      (ownConnection ? linkBeside(pool, marker, others.timeoutMs, runsHooks, news) : null) ?? linkThrough(pool);
-    return createPostgresStore(pool, makeLink, { ...others, ...more }, `own: ${ownConnection}, hooks: ${runsHooks}`);
-  };
-  if (!ownConnection || others.table?.includes(".") === true) return open(true);
-  return respectEarlierPlace(open(true), {
-    open: () => (hasHooks(pool) ? open(false, { create: false, allowTwoLeadersOnDisconnect: false }) : null),
-    // The table is missing, is not allowed, or is another one.
-    isUnused: ({ cause, message }) => /^(42|3F)/.test(codeOf(cause)) || /^the table .* does not exist/s.test(message),
-    words: "the table that a connection finds without the hooks of the pool",
-    remedy: "name your schema in the option table, such as app.interregnum_elections",
-  });
+  const makeLink = (marker: string, news: News): PostgresLink =>
+    (ownConnection ? linkBeside(pool, marker, others.timeoutMs, news) : null) ?? linkThrough(pool);
+  return createPostgresStore(pool, makeLink, others, `own: ${ownConnection}`);
 }
 
 /** Sends statements through the pool or client itself. */
@@ -118,10 +100,9 @@ function linkBeside(
   pool: PostgresPool,
   marker: string,
   timeoutMs: number | undefined,
-  runsHooks: boolean,
   news: News,
 ): PostgresLink | null {
-  const connector = findConnector(pool, marker, runsHooks, news);
+  const connector = findConnector(pool, marker, news);
   if (connector === null) return null;
   const [own, through] = [new OwnConnection(connector, timeoutMs), linkThrough(pool)];
   /** Whether the database accepts no more connections. The pool may still have one. */
@@ -151,7 +132,7 @@ function linkBeside(
         : (await own.ask((connection) => connection.query({ text, values }), signal)).rows,
     close: () => own.close(),
     async openBeside(signal) {
-      const other = findConnector(pool, marker, runsHooks)!;
+      const other = findConnector(pool, marker)!;
       const client = await other.open(signal, () => {}, null);
       onAbort(signal, () => other.end(client, false));
       return async (text, values) => (await client.query({ text, values })).rows;

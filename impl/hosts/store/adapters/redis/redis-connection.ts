@@ -51,11 +51,6 @@ export function findDatabase(client: object): number | undefined {
   return (client as Client).condition?.select ?? (client as Client).options?.db;
 }
 
-/** The database in the options of a client of `ioredis`. */
-export function findFirstDatabase(client: object): number {
-  return Number((client as Client).options?.db ?? 0);
-}
-
 /** Whether a client is that of a cluster. */
 export function isCluster(client: object): boolean {
   return (client as Client).isCluster === true || "masters" in client;

@@ -3,12 +3,10 @@ import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, endWithClient, readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
-import { respectEarlierPlace } from "../../earlier-place.ts";
 import { topicOf } from "../../releases.ts";
 import { describeForeignRecord, type Store } from "../../store.ts";
 import {
   findDatabase,
-  findFirstDatabase,
   isCluster,
   isReply,
   linkBeside,
@@ -113,33 +111,21 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
       `redis: the client belongs to another package, or is a pipeline or a legacy client\n${remedy}`,
     );
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
-  const open = (database: number | undefined): Store => {
-    const make = (): Store => {
-      const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
-      const batches = makeBatches(client, own ?? { ask: (use) => use(client) });
-      // In a cluster, no key waits for the node of another.
-      const store = gatherParts(isCluster(client) ? (key) => key : () => "", () => [
-        batches,
-        { timeoutMs, size: 1_000 },
-      ]);
-      if (own === null) return store;
-      const releases = findReleases(client);
-      const watchReleases: Store["watchReleases"] = (key, wake) => releases.watch(topicOf(key), wake);
-      return endWithClient({ ...store, watchReleases }, "Redis", watchEnd(client), () => {
-        own.close!();
-        releases.restart();
-      });
-    };
-    return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
+  const database = findDatabase(client);
+  const make = (): Store => {
+    const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
+    const batches = makeBatches(client, own ?? { ask: (use) => use(client) });
+    // In a cluster, no key waits for the node of another.
+    const store = gatherParts(isCluster(client) ? (key) => key : () => "", () => [batches, { timeoutMs, size: 1_000 }]);
+    if (own === null) return store;
+    const releases = findReleases(client);
+    const watchReleases: Store["watchReleases"] = (key, wake) => releases.watch(topicOf(key), wake);
+    return endWithClient({ ...store, watchReleases }, "Redis", watchEnd(client), () => {
+      own.close!();
+      releases.restart();
+    });
   };
-  const [database, first] = [findDatabase(client), findFirstDatabase(client)];
-  if (!ownConnection || Number(database ?? first) === first) return open(database);
-  return respectEarlierPlace(open(database), {
-    open: () => open(first),
-    isUnused: ({ message }) => /NOPERM|select|DB index/i.test(message.split("\n")[0]!),
-    words: `the database ${first} of Redis`,
-    remedy: `give the client the option db: ${database} instead of calling select`,
-  });
+  return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
 }
 
 function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisClient>): BatchStore {
