@@ -17,7 +17,7 @@ export function identityOf(label: string, naming: Naming): string {
   return `${label}_${naming.drawUuid()}`;
 }
 
-/** Appended to the holder, it asks that process to resign. For an earlier release, the holder is then another one. */
+/** Appended to the holder, it asks that process to resign. */
 export const resignMark = " resign";
 
 /** The holder without that request. */

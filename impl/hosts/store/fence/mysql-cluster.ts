@@ -42,10 +42,7 @@ import { pause } from "./time-limit.ts";
  */
 const endOfLanes = 2n ** 63n - 1n;
 
-/**
- * The values of `connection_id` for the lanes, in rising order. Version 0.5.0 takes them for connections, and MySQL's
- * `kill` reads only the low 32 bits, so those are high too.
- */
+/** The values of `connection_id` for the lanes, in rising order. All processes of a fence must use the same ones. */
 const lanes: readonly string[] = Array.from({ length: 32 }, (_, at) => `${endOfLanes - 32n + BigInt(at)}`);
 
 /** The rows that a raise writes in its second step, and never deletes. */
@@ -90,7 +87,7 @@ export function warnOfProtectInCluster(): void {
 
 /**
  * The number for `kill` of the connection that a row belongs to; `null` for a row of another node, a lane, and the
- * fence's own row. On a single server, under `protect`, and in version 0.5.0, a row has no number of a node.
+ * fence's own row. On a single server and under `protect`, a row has no number of a node.
  *
  * @param ownNode - the value of {@link nodeBits}
  */
@@ -100,7 +97,7 @@ export function findLocalConnection(id: string, ownNode: string): bigint | null 
   return connection !== 0n && (node === 0n || node === BigInt(ownNode)) ? connection : null;
 }
 
-/** Whether a row takes part in the three steps. `protect` and version 0.5.0 write rows without the number of a node. */
+/** Whether a row takes part in the three steps. `protect` writes rows without the number of a node. */
 export function hasNodeNumber(id: string): boolean {
   return BigInt(id) >> 32n !== 0n;
 }

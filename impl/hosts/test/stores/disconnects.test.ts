@@ -66,7 +66,7 @@ describe.skipIf(missingPostgres !== null && !mustBeThere)("allowTwoLeadersOnDisc
     test.each([
       ["leader", false, true],
       ["follower", true, false],
-    ])("does nothing if the %s lacks it, as an earlier release does", (_, first, second) =>
+    ])("does nothing if the %s lacks it", (_, first, second) =>
       Election.run(async (election) => {
         const leader = await lead(election, first);
         const follower = await election.join(await open(election, server.port, second), { name: leader.name });

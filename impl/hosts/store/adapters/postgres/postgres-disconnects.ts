@@ -3,8 +3,8 @@
  *
  * The connection of the requests holds a shared advisory lock, whose key is drawn for this process. The version of
  * each record that it holds ends with that key. The others try the lock over a second connection, and get it once
- * the first one has ended. To earlier releases a version is only a text, and they write none with a key: so they wait
- * for each lease, and the others wait for theirs.
+ * the first one has ended. A process without the option writes no key and reads none: it waits for each lease, and
+ * the others wait for its lease.
  */
 import { randomBytes } from "node:crypto";
 import { withoutMark } from "../../identity.ts";

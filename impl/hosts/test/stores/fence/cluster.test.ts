@@ -357,7 +357,7 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     await loops;
   });
 
-  test("raiseFence completes a raise that has written only the fence's own row, as 0.5.0 does", async () => {
+  test("raiseFence completes a raise that has written only the fence's own row", async () => {
     const { far, name } = await lead();
     await ask(far, `update interregnum_fences set epoch = 2 where name = '${name}' and connection_id = 0`);
     await raiseFence(far, name, { epoch: 2 });
