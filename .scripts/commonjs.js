@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node
 import { dirname, join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { entries } from "../dist/model/package-entries.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const read = (file) => readFileSync(join(root, file), "utf8");
@@ -28,26 +29,25 @@ function collectImports(file, found = new Set()) {
   return found;
 }
 
-const manifest = JSON.parse(read("package.json"));
 const [scripts, declarations] = [new Set(), new Set()];
 rmSync(join(root, "dist/cjs"), { recursive: true, force: true });
 
-for (const [name, target] of Object.entries(manifest.exports)) {
-  if (typeof target === "string") continue;
-  const { types, default: code } = target;
-  const imported = [...collectImports(posix.normalize(code))];
-  // An entry that starts threads finds their code through `import.meta`, which CommonJS does not have.
-  const isCopied = !imported.some((file) => /\bimport\.meta\b/.test(texts.get(file)));
-  if (isCopied) {
-    for (const file of imported) scripts.add(file);
-    collectImports(posix.normalize(types), declarations);
+for (const { name, code, types, hasCommonJs } of entries) {
+  if (hasCommonJs) {
+    collectImports(code, scripts);
+    collectImports(types, declarations);
   }
-  const required = { types: toCopy(types), "module-sync": code, module: code, default: toCopy(code) };
-  manifest.exports[name] = { ...(isCopied ? { require: required } : {}), types, default: code };
   // TypeScript's resolution `node10` ignores `exports`. `typesVersions` leads it to these files.
-  const stub = `dist/cjs/entries/${name === "." ? "index" : name.slice(2)}.d.ts`;
-  const meant = posix.relative(posix.dirname(stub), isCopied ? toCopy(code) : code);
+  const stub = `dist/cjs/entries/${name.slice("interregnum/".length) || "index"}.d.ts`;
+  const meant = posix.relative(posix.dirname(stub), hasCommonJs ? toCopy(code) : code);
   write(stub, `export * from "${meant}";\n`);
+}
+
+const withMeta = [...scripts].find((file) => /\bimport\.meta\b/.test(texts.get(file)));
+if (withMeta !== undefined) {
+  throw new Error(
+    `${withMeta} uses import.meta, which CommonJS lacks. Avoid it, or export its entry without "require" in package.json.`,
+  );
 }
 
 // One file for each module, so that the entries share them.
@@ -70,9 +70,3 @@ await build({ ...options, entryPoints: [...scripts].filter(isHot), banner: { js:
 await build({ ...options, entryPoints: ["dist/model/output/text/layout.js"], bundle: true });
 for (const file of declarations) write(toCopy(file), texts.get(file));
 write("dist/cjs/package.json", `${JSON.stringify({ type: "commonjs", sideEffects: false })}\n`);
-
-// A new entry needs only `types` and `default`. This adds the rest.
-if (JSON.stringify(manifest) !== JSON.stringify(JSON.parse(read("package.json")))) {
-  write("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
-  console.error("interregnum: the exports of package.json were completed for CommonJS. Commit the change.");
-}

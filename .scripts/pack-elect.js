@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, posix, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { entries as allEntries } from "../dist/model/package-entries.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const read = (file) => readFileSync(join(root, file), "utf8");
@@ -13,9 +14,12 @@ const whole = JSON.parse(read("package.json"));
 const dependencies = { croner: whole.dependencies.croner, "ts-pattern": whole.dependencies["ts-pattern"] };
 
 /** The vocabulary, the algorithms and the hosts. `./raft/model` gets the files `raft.model.*`. */
-const entries = Object.entries(whole.exports)
-  .filter(([subpath, target]) => subpath === "." || target.default?.startsWith("./dist/impl/"))
-  .map(([subpath, target]) => ({ subpath, target, name: subpath.slice(2).replaceAll("/", ".") || "index" }));
+const entries = allEntries
+  .filter(({ name, source }) => name === "interregnum" || source.startsWith("impl/"))
+  .map((target) => {
+    const subpath = target.name.replace("interregnum", ".");
+    return { subpath, target, name: subpath.slice(2).replaceAll("/", ".") || "index" };
+  });
 
 const folder = mkdtempSync(join(tmpdir(), "interregnum-elect-"));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
@@ -32,7 +36,7 @@ async function writeCode() {
     ...shared,
     absWorkingDir: root,
     entryPoints: [
-      ...entries.map(({ name, target }) => ({ in: target.default, out: name })),
+      ...entries.map(({ name, target }) => ({ in: `./${target.code}`, out: name })),
       // In a module of its own, the import of croner stays out of a bundle that has no schedule.
       { in: "./dist/impl/hosts/store/schedule/calendar.js", out: "calendar" },
       // The calendar imports this one, and would otherwise share a module with it.

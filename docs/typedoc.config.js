@@ -1,20 +1,14 @@
 // @ts-check
-import { readFileSync } from "node:fs";
 import { OptionDefaults } from "typedoc";
+import { entries } from "../model/package-entries.ts";
 
-const here = new URL(".", import.meta.url);
-/** The source files of the entries of the package. */
-const { exports } = JSON.parse(readFileSync(new URL("../package.json", here), "utf8"));
 /**
  * Most readers come for a host, so the hosts stand before the algorithms. A name is described in the first entry that
  * exports it, so the store stands before the browser.
  */
-const order = [/^\.$/, /^\.\/hosts\/store$/, /^\.\/hosts\//, /./];
+const order = [/^interregnum$/, /\/hosts\/store$/, /\/hosts\//, /./];
 const rank = (/** @type {string} */ name) => order.findIndex((pattern) => pattern.test(name));
-const entries = Object.entries(exports).sort(([a], [b]) => rank(a) - rank(b));
-const entryPoints = entries.flatMap(([, target]) =>
-  typeof target === "string" ? [] : [target.default.replace("./dist/", "../").replace(/\.js$/, ".ts")],
-);
+const entryPoints = entries.toSorted((a, b) => rank(a.name) - rank(b.name)).map(({ source }) => `../${source}`);
 
 /** @type {Partial<import("typedoc").TypeDocOptions>} */
 const config = {

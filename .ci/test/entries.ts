@@ -1,43 +1,11 @@
-/** The entries of the package, and what a bundle of each one contains. */
+/** What a bundle of an entry of the package contains. */
 
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
+import { type Entry, entries } from "../../model/package-entries.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-
-/** An entry of the package, with its built files and its source. */
-export interface Entry {
-  /** The name in an import: `interregnum/raft`. */
-  readonly name: string;
-  readonly types: string;
-  readonly code: string;
-  readonly source: string;
-}
-
-const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
-  exports: Readonly<Record<string, string | Readonly<{ types: string; default: string }>>>;
-};
-
-/** The entries that contain code, in the order of package.json. */
-export const entries: readonly Entry[] = Object.entries(exports).flatMap(([name, target]) =>
-  typeof target === "string"
-    ? []
-    : [
-        {
-          name: name.replace(".", "interregnum"),
-          types: target.types,
-          code: target.default,
-          source: sourceOf(target.default),
-        },
-      ],
-);
-
-function sourceOf(built: string): string {
-  return built.replace("./dist/", "").replace(/\.js$/, ".ts");
-}
 
 /** The entry of this name. */
 export function entryNamed(name: string): Entry {

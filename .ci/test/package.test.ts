@@ -1,10 +1,12 @@
 /** The package as its users see it: its entries exist, and an import brings nothing along that it does not need. */
 import { accessSync, constants, existsSync, readdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
-import { bundled, bundleOf, entries, entryNamed } from "./entries.ts";
+import { entries } from "../../model/package-entries.ts";
+import { bundled, bundleOf, entryNamed } from "./entries.ts";
 import { contents, files } from "./sources.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -12,6 +14,7 @@ const { bin, version } = JSON.parse(readFileSync(join(root, "package.json"), "ut
   version: string;
   bin: Readonly<Record<string, string>>;
 };
+const { resolve } = createRequire(import.meta.url);
 const algorithms = Object.keys(registry);
 
 test("The package has an entry for the contract, two for each algorithm, one for each host, and the explorer", () => {
@@ -38,6 +41,22 @@ test.each(entries)("$name lists its exports by name: `export *` would publish wh
 
 test.each(entries)("$name was built: if not, `npm run build`", ({ types, code }) => {
   expect([types, code].filter((file) => !existsSync(join(root, file)))).toEqual([]);
+});
+
+test.each(entries)("Node resolves $name to its own file, though patterns overlap", ({ name, code }) => {
+  expect(resolve(name)).toBe(join(root, code));
+});
+
+test.each([
+  "interregnum/rafft",
+  "interregnum/raft/raft.js",
+  "interregnum/raft/index",
+  "interregnum/hosts/voters",
+  "interregnum/hosts/node/model",
+  "interregnum/model/checker",
+  "interregnum/dist/spec/index.js",
+])("%s cannot be imported", (name) => {
+  expect(() => resolve(name)).toThrow("Cannot find module");
 });
 
 test("The command is a file that may be executed, and what it runs was built: if not, `npm run build`", () => {

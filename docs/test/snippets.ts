@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { entries } from "../../model/package-entries.ts";
 
 const root: string = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -10,20 +11,6 @@ export interface Snippet {
   /** Its file and line. */
   readonly where: string;
   readonly code: string;
-}
-
-/** The source of each package entry, by the name in imports. */
-const entries: Readonly<Record<string, string>> = entriesIn(readFileSync(join(root, "package.json"), "utf8"));
-
-function entriesIn(manifest: string): Readonly<Record<string, string>> {
-  const { exports } = JSON.parse(manifest) as { exports: Record<string, string | { readonly default: string }> };
-  return Object.fromEntries(
-    Object.entries(exports).flatMap(([name, target]) =>
-      typeof target === "string"
-        ? []
-        : [[name.replace(".", "interregnum"), target.default.replace("./dist/", "").replace(/\.js$/, ".ts")]],
-    ),
-  );
 }
 
 /**
@@ -97,7 +84,9 @@ export function written(
 export function atHome(code: string, directory: string): string {
   const to = (file: string): string => relative(directory, join(root, file)).replaceAll("\\", "/");
   return code.replaceAll(/from "(interregnum(?:\/[\w-]+)*|\/[^"]+)"/g, (whole, specifier: string) => {
-    const file = specifier.startsWith("/") ? specifier.slice(1) : entries[specifier];
+    const file = specifier.startsWith("/")
+      ? specifier.slice(1)
+      : entries.find(({ name }) => name === specifier)?.source;
     return file === undefined ? whole : `from "${to(file)}"`;
   });
 }

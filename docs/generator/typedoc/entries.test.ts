@@ -1,17 +1,15 @@
 import { readFileSync } from "node:fs";
 import { Comment, DeclarationReflection, FileRegistry, ProjectReflection, ReflectionKind } from "typedoc";
 import { expect, test } from "vitest";
+import { entries } from "../../../model/package-entries.ts";
 import { describeEntries, findExample } from "./entries.ts";
 import { parts } from "./parts.ts";
 import { findAlgorithm, listReading } from "./reading.ts";
 import { groupByTask } from "./tasks.ts";
 
 const read = (file: string): string => readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
-const entries = Object.keys(JSON.parse(read("../package.json")).exports)
-  .filter((name) => name !== "./package.json")
-  .map((name) => name.replace(".", "interregnum"));
 
-test.each(entries)("%s links to a page with a program that uses it", (entry) => {
+test.each(entries.map(({ name }) => name))("%s links to a page with a program that uses it", (entry) => {
   const files = listReading(entry).map(([, file]) => file);
   const algorithm = findAlgorithm(entry.replace(/\/model$/, ""));
   // One page shows how to check the model of any algorithm.

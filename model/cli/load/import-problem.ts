@@ -24,16 +24,15 @@ export function importProblem(error: unknown, file: string, path: string, tsconf
   const { message, name } = error;
   if (name === "TransformError" || message.startsWith("Transform failed")) return notCompiling(message, file, path);
   const missing = /Cannot find (?:module|package) '([^']+)'/.exec(message)?.[1];
-  if (missing !== undefined) return notFound(missing, importerIn(message, file, path), tsconfig);
-  const subpath = /Package subpath '\.([^']*)' is not defined by "exports" in (.+?)[/\\]package\.json/.exec(message);
-  if (subpath !== null) {
-    const [, within, directory] = subpath;
-    const name = nameOfPackage(directory!);
+  const entry = findMissingEntry(message, missing ?? "");
+  if (entry !== undefined) {
+    const name = nameOfPackage(entry.directory);
     return new InputError(
       "file-import",
-      `${importerIn(message, file, path)} imports ${name}${within}, which does not exist: ${name} has no such entry\nCheck the path after ${name}.`,
+      `${importerIn(message, file, path)} imports ${name}${entry.subpath}, which does not exist: ${name} has no such entry\nCheck the path after ${name}.`,
     );
   }
+  if (missing !== undefined) return notFound(missing, importerIn(message, file, path), tsconfig);
   const unexported = /module '([^']+)' does not provide an export named '([^']+)'/.exec(message);
   if (unexported !== null) {
     const [, module, missingName] = unexported;
@@ -53,6 +52,17 @@ export function importProblem(error: unknown, file: string, path: string, tsconf
 }
 
 const whenThrown = "A protocol's file should only define and export values.";
+
+/** The files to which the patterns in the `exports` of this package lead. */
+const fileOfEntry = /^(.+)\/dist\/impl(?:\/algorithms|(\/hosts))(\/.+?)(?:\/index|(\/model))\.js$/;
+
+/** The entry that a package lacks. If its name fits one of our patterns, Node reports only the missing file. */
+function findMissingEntry(message: string, missing: string): { directory: string; subpath: string } | undefined {
+  const unlisted = /Package subpath '\.([^']*)' is not defined by "exports" in (.+?)[/\\]package\.json/.exec(message);
+  if (unlisted !== null) return { directory: unlisted[2]!, subpath: unlisted[1]! };
+  const [, directory, ...parts] = fileOfEntry.exec(missing.replaceAll("\\", "/")) ?? [];
+  return directory === undefined ? undefined : { directory, subpath: parts.join("") };
+}
 
 /** A name that is not defined mostly lacks its import. */
 function proposeRemedy(message: string): string {

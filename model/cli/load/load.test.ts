@@ -152,6 +152,12 @@ test.each([
     "file-syntax",
     "./mine.ts, or a file that it imports, does not compile: ",
   ],
+  ...["rafft/model", "hosts/nothing"].map((path): [string, Record<string, string>, string, string] => [
+    `it imports interregnum/${path}`,
+    { "mine.ts": `import "interregnum/${path}";` },
+    "file-import",
+    `./mine.ts imports interregnum/${path}, which does not exist: interregnum has no such entry`,
+  ]),
   [
     "it imports what a package does not export",
     {

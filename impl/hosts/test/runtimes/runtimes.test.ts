@@ -5,18 +5,17 @@
  * the reason, or fails with INTERREGNUM_RUNTIMES=all.
  */
 
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { beforeAll, describe, expect, test } from "vitest";
 import { registry } from "../../../../model/catalogue/registry.ts";
+import { entries } from "../../../../model/package-entries.ts";
 import type { Protocol } from "../../../../spec/protocol.ts";
 import { goldenOf } from "./golden.ts";
 import { type Golden, play, type Report } from "./player.ts";
 import { runtimes } from "./runtimes.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
-const { exports } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")) as { exports: object };
 const mustBeThere = process.env["INTERREGNUM_RUNTIMES"] === "all";
 
 const algorithms = Object.entries(registry);
@@ -65,8 +64,8 @@ beforeAll(async () => {
 
 describe("The golden traces", () => {
   test("exist for every reducer that the package exports", () => {
-    const entries = Object.keys(exports).map((entry) => entry.replace(".", "interregnum"));
-    expect(algorithms.filter(([, { exported }]) => !entries.includes(exported?.from ?? ""))).toEqual([]);
+    const names = entries.map(({ name }) => name);
+    expect(algorithms.filter(([, { exported }]) => !names.includes(exported?.from ?? ""))).toEqual([]);
     expect(golden.map(({ protocol }) => protocol)).toEqual(algorithms.flatMap(([name]) => [name, name, name]));
   });
 
