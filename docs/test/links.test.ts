@@ -46,14 +46,6 @@ test("Each link leads to a committed file, and to a place that is in it", () => 
   expect(dead.map(({ file, link }) => `${file}: ${link}`)).toEqual([]);
 });
 
-test("Each place that a page of invariants had in version 0.5.0 is still there", () => {
-  const released: Record<string, string> = JSON.parse(contents.get("docs/test/released-places.json")!);
-  const lost = Object.entries(released).flatMap(([page, names]) =>
-    names.split(" ").flatMap((name) => (places.get(`docs/invariants/${page}`)!.has(name) ? [] : `${page}#${name}`)),
-  );
-  expect(lost).toEqual([]);
-});
-
 test("The package has the pages and pictures that the README leads to", () => {
   const { files: packed } = JSON.parse(contents.get("package.json")!);
   expect(packed).toEqual(expect.arrayContaining(["docs/**/*.{md,png,svg}", "CHANGELOG.md"]));

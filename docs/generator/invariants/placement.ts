@@ -1,6 +1,6 @@
 /** What a page of the manual calls a claim, and on which of its two pages the claim stands. */
 import type { Row } from "../../../model/catalogue/index.ts";
-import { type Explained, isPromise, type Subject } from "../../../model/output/pages/subject.ts";
+import { type Explained, isPromise } from "../../../model/output/pages/subject.ts";
 import { standardClaimNames } from "../../../model/output/text/standard-names.ts";
 import type { Claim } from "../../../spec/claim.ts";
 import { findTitle, titled } from "../../../spec/titles.ts";
@@ -19,29 +19,6 @@ const aboutOptions: Readonly<Record<string, readonly string[]>> = {
     "a transfer is given up cleanly",
     "a follower refuses its own leader's pre-vote",
   ],
-};
-
-/** By page and section: places of version 0.5.0 that a git host made from the headings of that time. */
-export const formerPlaces: Readonly<Record<string, Subject["formerPlaces"]>> = {
-  "itai-rodeh": {
-    "itai-rodeh-no-rounds": [
-      "at-most-one-leads-1",
-      "the-elected-is-the-last-1",
-      "somebody-stays-in-the-running-1",
-      "followers-agree-1",
-    ],
-  },
-  "raft-production": {
-    "never-a-learner-votes-or-leads-or-a-witness-leads": ["never-a-learner-votes-or-leads-or-a-witness-leads-1"],
-    "a-leader-comes-to-stay-whatever-is-drawn": ["a-leader-comes-to-stay-whatever-is-drawn-1"],
-    "never-a-follower-refuses-its-own-leader-s-pre-vote": ["never-a-follower-refuses-its-own-leaders-pre-vote"],
-    "never-a-voter-refuses-a-pre-vote-to-whom-it-elected": ["never-a-voter-refuses-a-pre-vote-to-whom-it-elected-1"],
-    "raft-production-priorities": ["at-most-one-leads"],
-  },
-  "token-ring": {
-    "token-ring-bare": ["at-most-one-leads-1", "followers-agree-1"],
-    "token-ring-skip-regenerate": ["at-most-one-leads-2"],
-  },
 };
 
 /** What these algorithms call the number that keeps rising. The leaders of the last two have no epoch. */

@@ -30,7 +30,7 @@ import { readElection } from "./election.ts";
 import { lessons } from "./lessons/index.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { addMajorities } from "./majorities.ts";
-import { formerPlaces, inOwnWords, place } from "./placement.ts";
+import { inOwnWords, place } from "./placement.ts";
 import { describeProof, writeProofs } from "./proofs.ts";
 import { addRecovery } from "./recovery.ts";
 import { listDeclarations } from "./reducer-source.ts";
@@ -97,7 +97,6 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
     cast: describeCast(row.model),
     glossary: "../concepts/glossary.md",
     hasSecondPage: true,
-    formerPlaces: formerPlaces[row.id],
     terms: Object.assign({}, ...[...others, row].map(({ id }) => findReasons(id)?.terms)),
     appendix: writeProofs(row),
     draw: drawSequence,

@@ -15,7 +15,7 @@ export const fencingExhibits: readonly Exhibit[] = [
     seen: [
       {
         system: "interregnum",
-        reference: "the manual up to version 0.2.0",
+        reference: "an earlier manual",
         told: "its recipes compare the epoch in each write, and have no step that raises the fence before the first read",
       },
     ],

@@ -15,7 +15,7 @@ export const votersExhibits: readonly Exhibit[] = [
     seen: [
       {
         system: "interregnum",
-        reference: "the host between processes up to version 0.3.0",
+        reference: "an earlier host between processes",
         told: "from one process to three in the order of a StatefulSet, two processes led until the last restart",
       },
     ],

@@ -45,8 +45,8 @@ test("Only the given pieces of a text are code, whatever they and the text conta
 
 test("A heading that renderers may name differently has an anchor, and no place is given twice", () => {
   const taken = new Set(["notation"]);
-  expect(writeHeading(2, "One leads", [makePlace("One leads", taken)])).toBe("## One leads");
-  expect(writeHeading(2, "One leads!", [makePlace("One leads!", taken)])).toBe(
+  expect(writeHeading(2, "One leads", makePlace("One leads", taken))).toBe("## One leads");
+  expect(writeHeading(2, "One leads!", makePlace("One leads!", taken))).toBe(
     '<a id="one-leads-no-2"></a>\n\n## One leads&#33;',
   );
   expect(makePlace("Notation", taken)).toBe("notation-no-2");

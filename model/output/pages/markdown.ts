@@ -75,16 +75,15 @@ export function makePlace(text: string, taken: Set<string>): string {
 }
 
 /**
- * A heading that links find at each of these places.
+ * A heading that links find at this place.
  *
  * @remarks
  * Renderers agree on the place of a heading only if it consists of simple words. Any other place gets an anchor.
  */
-export function writeHeading(level: number, text: string, places: readonly string[]): string {
+export function writeHeading(level: number, text: string, place: string): string {
   const isSimple = /^[a-z]+([ -][a-z]+)*$/i.test(text);
-  const anchors = places.filter((place) => !isSimple || place !== plainName(text)).map((id) => `<a id="${id}"></a>`);
   const heading = `${"#".repeat(level)} ${escapeText(text)}`;
-  return anchors.length === 0 ? heading : `${anchors.join("")}\n\n${heading}`;
+  return isSimple && place === plainName(text) ? heading : `<a id="${place}"></a>\n\n${heading}`;
 }
 
 function joinLines(text: string): string {

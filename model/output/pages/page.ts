@@ -32,13 +32,9 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
   const places = new Map(claims.map((one) => [identify(one), placesByName.get(one.claim.name)!]));
   const linkTo = linkWithin(subject, places);
   const book: Book = { file, draw: subject.draw, pictures: new Map(), code: new Map() };
-  // Links to the manual may name a claim by its title, without its name in the literature.
-  const listPlaces = (one: Explained): readonly string[] => [
-    ...new Set([places.get(identify(one))!, ...(subject.hasSecondPage ? [toSlug(nameClaim(one.claim))] : [])]),
-  ];
   const writeSection = (one: Explained): readonly string[] => {
     const place = places.get(identify(one))!;
-    const heading = writeHeading(2, nameInFull(one), listPlaces(one));
+    const heading = writeHeading(2, nameInFull(one), place);
     return [heading, ...writeClaim(one, subject, { place, linkTo, book })];
   };
   const asides = claims.filter(({ isAside }) => isAside);
@@ -70,20 +66,13 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
   if (subject.hasSecondPage !== true)
     return new Map([[`${file}.md`, join([...main, ...details, ...writeNotation(subject)])], ...pictures]);
 
-  const current: readonly Aside[] = [
-    ...asides.map((one) => {
-      const [place, ...inner] = listPlaces(one);
-      return { place: place!, inner, title: escapeText(nameInFull(one)) };
-    }),
+  const sections: readonly Aside[] = [
+    ...asides.map((one) => ({ place: places.get(identify(one))!, title: escapeText(nameInFull(one)) })),
     ...ofVariants.map(({ aside }) => aside),
     ...["What must happen", "What was explored", "Further scenarios"]
       .filter((title) => details.includes(`## ${title}`))
       .map((title) => ({ title, place: plainName(title) })),
   ];
-  const sections = current.map(({ inner = [], ...section }) => {
-    const former = subject.formerPlaces?.[section.place] ?? [];
-    return { ...section, inner: [...inner, ...former] };
-  });
   const first = [...main, ...writeAsides(sections), ...writeNotation(subject)];
   const second = [
     subject.origin,
@@ -96,14 +85,6 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
 
 function join(parts: readonly string[]): string {
   return `${parts.join("\n\n")}\n`;
-}
-
-/** The place that a git host gives to a heading of this text. */
-function toSlug(text: string): string {
-  return text
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, "")
-    .replaceAll(" ", "-");
 }
 
 /** Markdown: the picture of which claim rests on which, if there is any such pair. Adds it to the book. */
@@ -166,15 +147,15 @@ function writeVariant(
   const linkTo = linkWithin(variant, places);
   const title = `Variant: ${variant.title}`;
   const parts = [
-    writeHeading(2, title, [variant.place]),
+    writeHeading(2, title, variant.place),
     ...variant.writeOpening(linkTo),
     ...writeResults(variant, linkTo),
     writeFolded("What was explored", writeScenarios(variant, linkTo, "**Further scenarios.**").join("\n\n")),
     ...own.flatMap((one) => {
       const place = places.get(identify(one))!;
-      return [writeHeading(3, nameInFull(one), [place]), ...writeClaim(one, variant, { place, linkTo, book })];
+      return [writeHeading(3, nameInFull(one), place), ...writeClaim(one, variant, { place, linkTo, book })];
     }),
   ];
-  const inner = [toSlug(title), ...own.map((one) => places.get(identify(one))!)];
+  const inner = own.map((one) => places.get(identify(one))!);
   return { parts, aside: { place: variant.place, title: escapeText(title), inner } };
 }

@@ -5,7 +5,7 @@
  * @remarks
  * The sections are written as if there were one page, so a link to another section is only `#place`. Here, such a link
  * gets the name of the other page if its section stands there. The first page keeps an anchor for each section that is
- * on the second, so that a link from outside still leads to it.
+ * on the second, since the museum, the overview and the API link to a claim without knowing its page.
  */
 import { writeList } from "./markdown.ts";
 
@@ -25,10 +25,7 @@ export function nameSecondPage(file: string): string {
 
 /** Markdown: the section of the first page that lists the second. */
 export function writeAsides(asides: readonly Aside[]): readonly string[] {
-  const items = asides.map(({ place, title, inner = [] }) => {
-    const anchors = [place, ...inner].map((one) => `<a id="${one}"></a>`);
-    return `${anchors.join("")}[${title}](#${place})`;
-  });
+  const items = asides.map(({ place, title }) => `<a id="${place}"></a>[${title}](#${place})`);
   return ["## On the second page", writeList(items)];
 }
 

@@ -189,8 +189,6 @@ export interface Subject {
   readonly leftOut?: readonly string[];
   /** Whether its variants, its scenarios and some of its claims stand on a second page. */
   readonly hasSecondPage?: boolean;
-  /** By the place of a section on the second page: the places that led to it in a release, and no longer follow from a title. */
-  readonly formerPlaces?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Markdown: the role diagram with its caption, if there is one. */
   readonly roles?: string | undefined;
   /** Markdown: the paragraphs on whether an election recovers from each fault. */

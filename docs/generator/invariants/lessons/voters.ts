@@ -61,7 +61,7 @@ export const voters: Lessons = {
       "are silent": [["isDeserted", "const removed", "if (isMajority"]],
     },
     change: {
-      suppose: "Suppose that processes with different lists ignore each other, as they did up to version 0.3.0.",
+      suppose: "Suppose that processes with different lists ignore each other.",
       exhibit: "voters-from-the-options",
       story:
         "Process 1 has the list of one and elects itself. Processes 2 and 3 have the list of three, and never learn its roster. They bootstrap a second cluster, and process 2 leads it.",
