@@ -6,19 +6,12 @@ import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
 export interface Defaulted<V extends Vocabulary> extends Protocol<V> {
   /** The default parameters; absent if the algorithm has no parameters. */
   readonly defaults?: V["Parameters"];
-  /**
-   * The `switches` are off if an object of parameters leaves them out, since released programs rely on that. `others`
-   * lists the other parameters that these programs know. An object with any further parameter of `defaults` cannot come
-   * from such a program, so it gets all defaults.
-   */
-  readonly notFilled?: {
-    readonly switches: readonly (keyof V["Parameters"])[];
-    readonly others: readonly (keyof V["Parameters"])[];
-  };
+  /** The parameters that have no default, and may be absent. Any other name counts as a misspelling. */
+  readonly optionalParameters?: readonly (keyof V["Parameters"])[];
 }
 
 export function withDefaults<V extends Vocabulary>(definition: Defaulted<V>): ProtocolWithDefaults<V> {
-  const { defaults, notFilled: _, ...rest } = definition;
+  const { defaults, optionalParameters: _, ...rest } = definition;
   const bare: Protocol<V> = { ...rest, init: (cluster, durable) => rest.init(cluster, durable ?? undefined) };
   if (defaults === undefined) return bare;
   // A parameter that has a default names no process, unless the definition says so. A host then refuses a name in it.
@@ -38,7 +31,7 @@ interface Filling {
 }
 
 function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, { fill, findMistake }: Filling): Protocol<V> {
-  const { name, init, step, leadership, timers, hostRequirements } = protocol;
+  const { init, step, leadership, timers, hostRequirements } = protocol;
 
   /** A complete cluster is returned as it is, so that a step allocates nothing for it. */
   function complete(cluster: PartialCluster<V>): Cluster<V> {
@@ -55,33 +48,22 @@ function supplyDefaults<V extends Vocabulary>(protocol: Protocol<V>, { fill, fin
     leadership: (cluster, state) => leadership(complete(cluster), state),
     timers: (cluster) => timers(complete(cluster)),
     ...(hostRequirements && { hostRequirements: (cluster) => hostRequirements(complete(cluster)) }),
-    completeParameters(given) {
-      // A wrapper with another name, as in `{ ...raft, name, step }`, may have defaults of its own.
-      if (this.name !== name) return given;
-      // `init` refuses a misspelt parameter.
-      return fill(given) ?? given;
-    },
+    // `init` refuses a misspelt parameter.
+    completeParameters: (given) => fill(given) ?? given,
   };
 }
 
 function createFilling<V extends Vocabulary>(definition: Defaulted<V>): Filling {
   const defaults = definition.defaults as Values;
-  const switches = (definition.notFilled?.switches ?? []) as readonly string[];
-  const others = (definition.notFilled?.others ?? []) as readonly string[];
-  const added = Object.keys(defaults).filter((key) => !switches.includes(key) && !others.includes(key));
-  // The result is filled again at each call, and then has the added parameters. So it must say which switches are off.
-  const filled = Object.keys(defaults).filter((key) => added.length > 0 || !switches.includes(key));
-  const known = [...new Set([...filled, ...switches])];
-  const off = Object.fromEntries(switches.filter((key) => defaults[key] === true).map((key) => [key, false]));
+  const filled = Object.keys(defaults);
+  const known = [...filled, ...((definition.optionalParameters ?? []) as readonly string[])];
   const findUnknown = (given: Values): string | undefined => Object.keys(given).find((key) => !known.includes(key));
   return {
     fill(given: Values | null | undefined) {
       if (given === undefined || given === null) return defaults;
       if (filled.every((key) => given[key] !== undefined)) return given;
       if (findUnknown(given) !== undefined) return null;
-      const hasAdded = added.some((key) => key in given);
-      const missing = hasAdded ? defaults : { ...defaults, ...off };
-      const values = filled.map((key) => [key, given[key] ?? missing[key]]);
+      const values = filled.map((key) => [key, given[key] ?? defaults[key]]);
       return { ...given, ...Object.fromEntries(values) };
     },
     findMistake: (given: Values) =>

@@ -49,40 +49,28 @@ describe("a parameter of another kind than its default", () => {
   });
 });
 
-describe("notFilled", () => {
-  const protocol = define({
-    defaults: { size: 1, fast: true, safe: true, added: 2 },
-    notFilled: { switches: ["fast", "safe"], others: ["size"] },
-  });
+describe("a parameter that is left out", () => {
+  const protocol = define({ defaults: { size: 1, fast: true }, optionalParameters: ["limit"] });
 
   test.for([
-    [null, { size: 1, fast: true, safe: true, added: 2 }],
-    [{ added: 3 }, { size: 1, fast: true, safe: true, added: 3 }],
-    [
-      { added: 3, fast: false },
-      { size: 1, fast: false, safe: true, added: 3 },
-    ],
-    [{ size: 5 }, { size: 5, fast: false, safe: false, added: 2 }],
-    [{ safe: true }, { size: 1, fast: false, safe: true, added: 2 }],
-  ])("%j has one meaning, whether or not a host has filled it before init", ([given, expected]) => {
-    for (const parameters of [given, protocol.completeParameters!(given)]) {
-      expect(protocol.init({ ...cluster, parameters })).toEqual(expected);
-    }
+    [null, { size: 1, fast: true }],
+    [{}, { size: 1, fast: true }],
+    [{ size: 5 }, { size: 5, fast: true }],
+    [{ fast: false }, { size: 1, fast: false }],
+    [{ limit: 3 }, { size: 1, fast: true, limit: 3 }],
+  ])("has its default in %j, whether or not a host has filled it before init", ([given, expected]) => {
+    const renamed = { ...protocol, name: "wrapper" };
+    expect(renamed.completeParameters!(given)).toEqual(expected);
+    expect(protocol.init({ ...cluster, parameters: given })).toEqual(expected);
   });
 
-  test.for([
-    ["token-ring", []],
-    ["chang-roberts", []],
-    ["paxos", ["quorums"]],
-    ["synod", ["quorums"]],
-    ["record-lease", ["versions"]],
-    ["itai-rodeh", ["identities", "uncounted"]],
-    ["raft-log", ["voters", "membership", "logs"]],
-  ] as const)("%s leaves its switches unset beside all its other parameters", ([name, others]) => {
-    const { protocol: original } = registry[name]!.model;
-    const filled = original.completeParameters!({});
-    expect(Object.keys(Object(filled))).toEqual(others);
-    expect(original.completeParameters!(filled)).toBe(filled);
+  const withDefaults = Object.values(registry).flatMap(({ model }) => (model.parameters ? [model.protocol] : []));
+
+  test.for(withDefaults)("has its default in $name, beside each other parameter", ({ completeParameters }) => {
+    const defaults = Object(completeParameters!(null));
+    expect(completeParameters!({})).toEqual(defaults);
+    for (const [key, value] of Object.entries(defaults))
+      expect(completeParameters!({ [key]: value })).toEqual(defaults);
   });
 });
 

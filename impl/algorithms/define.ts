@@ -55,8 +55,8 @@ export function defineAlgorithm<V extends Vocabulary>(definition: AlgorithmDefin
 }
 
 /**
- * The state at a first start. A parameter of the wrong kind is refused only after the reducer has failed, since released
- * programs run with some of them, such as `priority: null` in a cluster of one process.
+ * The state at a first start. A parameter of the wrong kind is refused only after the reducer has failed, since the
+ * default does not show which kinds a reducer can read.
  */
 function initFirst<V extends Vocabulary>(protocol: Protocol<V>, cluster: Cluster<V>, defaults: unknown): V["State"] {
   try {

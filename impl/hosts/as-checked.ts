@@ -2,7 +2,6 @@ import type { Model } from "../../spec/model.ts";
 import { copyWith, encodeProtocol } from "../../spec/plain-state.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import { dropUndefined } from "../../spec/values.ts";
-import type { Configuration } from "../../spec/vocabulary.ts";
 
 /**
  * A model with its protocol as the model checker runs it: states are encoded by `plainState`, and a field that is
@@ -19,19 +18,8 @@ export function hostAlgorithm(model: Model): Model {
     epochs: model.hostEpochs ?? model.epochs,
     // A copy of an instance has no private fields, so its methods are called on the original.
     configurations: model.configurations?.bind(model),
-    requests:
-      model.requests && ((self, configuration) => model.requests!(self, addModelParameters(model, configuration))),
+    requests: model.requests?.bind(model),
   });
-}
-
-/**
- * A copy from 0.5.0 and a renamed wrapper fill in their defaults where a host cannot see them. Their `requests` was
- * written for the parameters of the model, so it gets the missing ones from there.
- */
-function addModelParameters({ parameters: usual }: Model, configuration: Configuration): Configuration {
-  const { parameters } = configuration;
-  const areRecords = [usual, parameters].every((each) => Object(each).constructor === Object && Boolean(each));
-  return areRecords ? { ...configuration, parameters: { ...Object(usual), ...Object(parameters) } } : configuration;
 }
 
 /** The same protocol, without `undefined` in the fields of its states, messages, requests and durable values. */

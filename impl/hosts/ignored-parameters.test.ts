@@ -36,16 +36,10 @@ describe.for(Object.keys(hosts))("%s", (host) => {
     ["omni-paxos", { priority: new Map([[1, 5]]) }, "parameters.priority is a Map or a Set, which omni-paxos does not"],
     ["raft-production", { priority: new Map([[1, 5]]), transfer: true }, "parameters.priority is a Map or a Set"],
     ["omni-paxos", new Map([["priority", { 1: 5 }]]), "parameters is a Map or a Set"],
-    [
-      "itai-rodeh",
-      { identities: 3 },
-      "itai-rodeh runs without rounds, since parameters leaves that out\nAdd rounds: true",
-    ],
     ["zookeeper", { log: { 1: 5 } }, "parameters.log has 5 for process 1, from which zookeeper gets no acceptedEpoch"],
     ["raft", { log: { 1: { term: 1 } } }, 'parameters.log has {"term":1} for process 1, from which raft gets no index'],
   ] as const)("warns once of what %s would ignore, case %#", async ([algorithm, parameters, mistake]) => {
-    // Itai and Rodeh also get the warning that they have no failover.
-    const warnings = (await listWarnings(host, algorithm, parameters)).filter((text) => text.startsWith(host));
+    const warnings = await listWarnings(host, algorithm, parameters);
     expect(warnings).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
   });
 
@@ -109,8 +103,8 @@ test.for(["createElector", "createMemoryCluster"])("%s names the switch that cau
   expect(await remedies("token-ring", { generations: true, skip: false, regenerate: false })).toEqual([
     "For failover, put skip: true into parameters.",
   ]);
-  expect(await remedies("token-ring", {})).toEqual([
-    expect.stringMatching(/^Add generations: true, skip: true, regenerate: true/),
+  expect(await remedies("token-ring", {})).toEqual([]);
+  expect(await remedies("token-ring", { generations: false, skip: false, regenerate: false })).toEqual([
     expect.stringMatching(/skip: true.*generations: true/),
   ]);
   expect(await remedies("synod", { backOff: false })).toEqual(["Use Raft if you need that."]);

@@ -1,7 +1,7 @@
 /**
  * Finds parameters that an algorithm would ignore or misread, for every host that takes parameters. It relies on the
- * protocol's `namesInParameters` and defaults. The results are only warnings, since released programs run with such
- * parameters, for example with the name of a process that they have removed.
+ * protocol's `namesInParameters` and defaults. The results are warnings, since the algorithm can run with such
+ * parameters, for example with the name of a process that was removed.
  */
 import { fillParameters } from "../../spec/parameters.ts";
 import type { Protocol } from "../../spec/protocol.ts";
@@ -22,7 +22,6 @@ export function listParameterWarnings(
 ): readonly HostError[] {
   const mistakes = [
     ...listCollections(protocol, given),
-    ...listSwitchedOff(protocol, cluster, given),
     ...listStrangers(protocol, cluster),
     ...listMisread(protocol, cluster),
   ];
@@ -40,21 +39,6 @@ function listCollections({ name, namesInParameters }: Protocol, given: unknown):
   return parts
     .filter(([, value]) => isCollection(value))
     .map(([path]) => `${path} is a Map or a Set, which ${name} does not read\n${remedy}`);
-}
-
-/**
- * Some switches are off if the parameters leave them out, although their default is on. `check --set` keeps such a switch
- * on, so the host would run a configuration that the user has not checked.
- */
-function listSwitchedOff(protocol: Protocol, cluster: Cluster, given: unknown): readonly string[] {
-  if (given === undefined || given === null || isCollection(given)) return [];
-  const running = Object(fillParameters(protocol, cluster.parameters));
-  const off = Object.entries(Object(fillParameters(protocol, null)))
-    .filter(([key, usual]) => usual === true && Object(given)[key] === undefined && running[key] !== true)
-    .map(([key]) => key);
-  if (off.length === 0) return [];
-  const remedy = `Add ${off.map((key) => `${key}: true`).join(", ")}, or write false if you mean that.`;
-  return [`${protocol.name} runs without ${off.join(", ")}, since parameters leaves that out\n${remedy}`];
 }
 
 function listStrangers(protocol: Protocol, cluster: Cluster): readonly string[] {

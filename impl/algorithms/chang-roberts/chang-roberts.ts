@@ -57,7 +57,6 @@ export const changRoberts: ProtocolWithDefaults<ChangRoberts> = defineAlgorithm<
   usesList: ["numbers", "places"],
   namesInParameters: { initiators: "values" },
   defaults: changRobertsDefaults,
-  notFilled: { switches: ["initiators", "announce"], others: [] },
 });
 
 /** A candidate, or the elected process: it drops lower ids. */

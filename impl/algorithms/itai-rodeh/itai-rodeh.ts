@@ -70,7 +70,6 @@ export const itaiRodeh: ProtocolWithDefaults<ItaiRodeh> = defineAlgorithm<ItaiRo
   hostRequirements: requirements.itaiRodeh,
   usesList: ["places"],
   defaults: itaiRodehDefaults,
-  notFilled: { switches: ["rounds"], others: ["identities", "uncounted"] },
 });
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;

@@ -41,7 +41,6 @@ export const paxos: ProtocolWithDefaults<Paxos> = defineAlgorithm<Paxos>({
   usesList: ["places", "majorities"],
   namesInParameters: { quorums: "values" },
   defaults: usualParameters,
-  notFilled: { switches: ["backOff"], others: ["quorums"] },
 });
 
 /** The synod with which each epoch begins. It is the same in every cluster, so a step need not check the cluster again. */

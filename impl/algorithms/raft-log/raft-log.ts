@@ -62,7 +62,7 @@ export const raftLog: ProtocolWithDefaults<RaftLog> = defineAlgorithm<RaftLog>({
   usesList: ["majorities"],
   namesInParameters: { voters: "values", logs: ["keys", "values"], membership: "text" },
   defaults: raftLogDefaults,
-  notFilled: { switches: ["emptyEntry", "maxEntries"], others: ["voters", "membership", "logs"] },
+  optionalParameters: ["maxEntries"],
 });
 
 function step(cluster: Cluster<RaftLog>, state: RaftLogState, event: Event<RaftLog>): Step<RaftLog> {

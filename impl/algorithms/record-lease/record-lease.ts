@@ -67,7 +67,7 @@ export const recordLease: ProtocolWithDefaults<RecordLease> = defineAlgorithm<Re
   hostRequirements: requirements.recordLease,
   usesList: ["first"],
   defaults: recordLeaseDefaults,
-  notFilled: { switches: ["disconnects"], others: ["versions"] },
+  optionalParameters: ["disconnects"],
 });
 
 /**

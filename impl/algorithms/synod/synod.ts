@@ -61,7 +61,6 @@ export const synod: ProtocolWithDefaults<Synod> = defineAlgorithm<Synod>({
   usesList: ["places", "majorities"],
   namesInParameters: { quorums: "values" },
   defaults: usualParameters,
-  notFilled: { switches: ["backOff"], others: ["quorums"] },
 });
 
 function step(cluster: Cluster<Synod>, state: SynodState, event: Event<Synod>): Step<Synod> {

@@ -65,7 +65,6 @@ export const tokenRing: ProtocolWithDefaults<TokenRing> = defineAlgorithm<TokenR
   hostRequirements: requirements.tokenRing,
   usesList: ["places"],
   defaults: tokenRingDefaults,
-  notFilled: { switches: ["generations", "skip", "regenerate"], others: [] },
 });
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;

@@ -1,6 +1,7 @@
-/** Opens the trace of a built-in algorithm, which an earlier release may have written. */
+/** Opens a trace, which an earlier release may have written. */
 import type { Model } from "../../../spec/model.ts";
 import { type Earlier, listEarlier } from "../../catalogue/earlier/index.ts";
+import { readStoredParameters } from "../../catalogue/earlier/switches.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { InputError, withWitnesses } from "../../checker/index.ts";
 import type { TraceFile } from "../../output/trace/file.ts";
@@ -9,6 +10,16 @@ import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
 export interface ReplayedTrace extends OpenedTrace {
   /** The earlier version of the algorithm that takes every step of the trace, if today's does not. */
   readonly earlier?: Earlier;
+}
+
+/** The file with all its parameters spelt out, as they were meant when it was written. */
+export function translateTrace(file: TraceFile, { protocol }: Model): TraceFile {
+  const used = file.trace.parameters;
+  return {
+    ...file,
+    parameters: readStoredParameters(protocol, file.parameters, used),
+    trace: { ...file.trace, parameters: readStoredParameters(protocol, used) },
+  };
 }
 
 /**

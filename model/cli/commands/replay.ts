@@ -32,7 +32,7 @@ import { parsed } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { openBuiltInTrace, type ReplayedTrace } from "./replay-earlier.ts";
+import { openBuiltInTrace, type ReplayedTrace, translateTrace } from "./replay-earlier.ts";
 
 const options = {
   model: {
@@ -102,13 +102,14 @@ export async function openedTrace(
 ): Promise<ReplayedTrace & { readonly file: TraceFile; readonly subject: Subject; readonly title: string }> {
   const { terminal } = context;
   const absolute = resolve(terminal.directory, path);
-  const file = readTrace(readText({ path, absolute, ...traceFiles }), path);
-  const subject = await subjectOf(name ?? modelFrom(file, absolute, terminal), context).catch((error: unknown) => {
+  const stored = readTrace(readText({ path, absolute, ...traceFiles }), path);
+  const subject = await subjectOf(name ?? modelFrom(stored, absolute, terminal), context).catch((error: unknown) => {
     if (name === undefined && error instanceof InputError) error.message = `${path}, “model”: ${error.message}`;
     throw error;
   });
   // A trace of `check --recovers` is about a claim that the model itself may not have.
-  const { model } = await withFurtherClaims(withRecoveryClaims(subject), file.claims);
+  const { model } = await withFurtherClaims(withRecoveryClaims(subject), stored.claims);
+  const file = translateTrace(stored, model);
   const claim = withWitnesses(model.claims).find((one) => one.name === file.claim && one.kind === file.kind);
   const title = nameClaim(claim ?? { name: file.claim, kind: file.kind });
   return { file, subject, title, ...(subject.isBuiltIn ? openBuiltInTrace : opened)(file, model, path) };

@@ -8,10 +8,6 @@ import { parseModule, readOwnFile } from "./source-module.ts";
 /** The call that defines a built-in protocol, up to its last line. */
 const definition = /= defineAlgorithm<\w+>\(\{\n[\s\S]*?^\}\);$/m;
 
-const notFilledComment = `  // As in the original, these switches are off if the given parameters leave them out. They keep their defaults if
-  // the parameters have one that you have added to \`defaults\`. Remove this field to always use the defaults.
-`;
-
 /**
  * Gives a protocol another name, since logs, files and hosts know our algorithms by name, and writes out its
  * `hostRequirements`. A protocol that is only a part of the algorithm, as the synod is of Paxos, needs none.
@@ -24,7 +20,6 @@ export function detachProtocol(text: string, algorithm: string, name: string): s
       .replace(/^ {2}hostRequirements: requirements\.(\w+),\n/m, (_, exported: string) =>
         isPart ? "" : writeRequirements(algorithm, exported),
       )
-      .replace(/^(?= {2}notFilled: )/m, notFilledComment)
       .replace(/(?<=^ {2}name: )".*"/m, () => JSON.stringify(name));
   });
 }

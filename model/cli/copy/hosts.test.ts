@@ -219,11 +219,11 @@ describe("A copy with an added parameter", { tags: "long" }, () => {
     expect([listEpochs(lines).length, listComplaints(lines)]).toEqual([1, []]);
   });
 
-  test("keeps the switches on with that parameter, and off in a call that the original takes", async () => {
+  test("keeps the switches on, with that parameter and without it", async () => {
     const { protocol } = await copy("paxos", adds);
     expect(protocol.completeParameters!({ patience: 3 })).toMatchObject({ backOff: true, patience: 3 });
     expect(protocol.completeParameters!({ patience: undefined })).toMatchObject({ backOff: true, patience: 2 });
-    expect(protocol.completeParameters!({})).toMatchObject({ backOff: false, patience: 2 });
+    expect(protocol.completeParameters!({})).toMatchObject({ backOff: true, patience: 2 });
   });
 
   const addsToRaft: Edit = [/^const raftDefaults: .* = \{/gm, "$& beat: 1, load: null,"];
@@ -353,7 +353,7 @@ test("The checker fills in the defaults before the model reads the parameters", 
   expect([...seen]).toEqual([{ log: {} }]);
 });
 
-test("A host compares the parameters as they were given, so that processes of 0.5.0 can join", async () => {
+test("The terms have the parameters as they were given, if these name each switch", async () => {
   const lines = await run(registry["paxos"]!.model, { parameters: { backOff: true } });
   expect(lines.join("").replaceAll("\\", "")).toContain('"parameters":{"backOff":true}');
 });

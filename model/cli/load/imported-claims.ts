@@ -35,6 +35,8 @@ export function guardImportedClaims(model: Model): Guard | undefined {
  */
 export function listLostSwitches(model: Model): readonly string[] {
   const originals = listOriginals(model).map((original) => original.model);
+  // Our own reducer has a default for each switch that its parameters leave out.
+  if (originals.some(({ protocol }) => protocol === model.protocol)) return [];
   const isLost = (name: string): boolean =>
     !(name in Object(model.parameters)) && originals.every(({ parameters }) => (parameters as Fields)?.[name] === true);
   return Object.keys(originals[0]?.parameters ?? {})

@@ -1,6 +1,7 @@
 /** The address of a run, with its steps as short codes. */
 
 import { listEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
+import { readStoredParameters } from "../../catalogue/earlier/switches.ts";
 import { canonical } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { findClaims } from "../../output/text/claim-names.ts";
@@ -95,12 +96,18 @@ function opened(address: string): Opened {
     faults:
       size === "" && names === "" ? firstSetting.faults : names.split("+").filter((name) => playedFaults.has(name)),
     nodes: /^[1-9]$/.test(size) ? Number(size) : firstSetting.nodes,
-    ...(rest.length === 0 ? {} : { changes: JSON.parse(rest.join("/")) as Record<string, unknown> }),
+    ...(rest.length === 0 ? {} : { changes: readChanges(algorithm, rest.join("/")) }),
   };
   if (played === "") return { run: begin(setting), claim: null, problem: null };
   const [, steps = "", claim] = /^([^?]*)(?:\?(.*))?$/s.exec(played)!;
   const shown = steps === "" ? { run: beginAtStart(setting), claim: null, problem: null } : openSteps(setting, steps);
   return claim === undefined ? shown : withClaim(shown, claim);
+}
+
+function readChanges(algorithm: string, text: string): Record<string, unknown> {
+  const changes = JSON.parse(text) as Record<string, unknown>;
+  if (changes?.["parameters"] === undefined) return changes;
+  return { ...changes, parameters: readStoredParameters(algorithms[algorithm]!.model.protocol, changes["parameters"]) };
 }
 
 function openSteps(setting: Setting, steps: string): Opened {
