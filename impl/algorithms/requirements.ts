@@ -66,6 +66,34 @@ export function tokenRing({ parameters }: Cluster<TokenRing>): HostRequirements 
   return { of: "token-ring", needs: ["answers in time", "one order"], lacks };
 }
 
+const ourNames: readonly string[] = [
+  "raft",
+  "raft-log",
+  "raft-production",
+  "zookeeper",
+  "synod",
+  "paxos",
+  "omni-paxos",
+  "viewstamped",
+  "lease",
+  "record-lease",
+  "bully",
+  "garcia-molina",
+  "stoller",
+  "invitation",
+  "token-ring",
+  "lelann",
+  "chang-roberts",
+  "hirschberg-sinclair",
+  "dolev-klawe-rodeh",
+  "itai-rodeh",
+];
+
+/** Whether one of our algorithms has this name. */
+export function isOurName(name: string): boolean {
+  return ourNames.includes(name);
+}
+
 /** What a process must hold back after a restart, since a leader may still count on its answers from before. */
 export interface StartRule {
   /** When this timer has run out without answers, a leader has stepped down. */

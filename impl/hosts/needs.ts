@@ -4,15 +4,13 @@ import type { Model } from "../../spec/model.ts";
 import { fillParameters } from "../../spec/parameters.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
+import { isOurName } from "../algorithms/requirements.ts";
 import { HostError } from "./error.ts";
-import { isOurName, recogniseWrapper } from "./wrappers.ts";
 
 /** The requirements that a host keeps. */
 export interface Requirements extends HostRequirements {
   /** Whether the protocol has declared none, so that these are the cautious default. */
   readonly isAssumed?: true;
-  /** Whether the protocol has declared none, and has those of ours because it looks like a wrapper. */
-  readonly isRecognised?: true;
 }
 
 const allNeeds: readonly HostNeed[] = [
@@ -30,8 +28,7 @@ const allNeeds: readonly HostNeed[] = [
 const allCapabilities: readonly Capability[] = ["failover", "rising epochs", "restart of all"];
 
 /**
- * What an algorithm needs and lacks in a cluster. A protocol that does not say is taken to rely on time and order,
- * unless it wraps one of ours.
+ * What an algorithm needs and lacks in a cluster. A protocol that does not say is taken to rely on time and order.
  *
  * @throws HostError `option` if it declares something that no host knows
  */
@@ -40,7 +37,7 @@ export function findRequirements(
   cluster: Cluster,
 ): Requirements {
   const { name } = protocol;
-  const declared = protocol.hostRequirements ? protocol.hostRequirements(cluster) : recogniseWrapper(protocol, cluster);
+  const declared = protocol.hostRequirements?.(cluster);
   if (declared === undefined || (declared?.of ?? name) !== name) {
     const hasTimers = Object.keys(protocol.timers(cluster)).length > 0;
     const needs = ["answers in time", ...(hasTimers ? [] : (["every message"] as const)), "one order"] as const;
@@ -79,17 +76,16 @@ const limits: Readonly<Record<Capability, string>> = {
 export function describeLacks(
   protocol: Protocol,
   cluster: Cluster,
-  { lacks, isAssumed, isRecognised }: Requirements,
+  { lacks, isAssumed }: Requirements,
 ): HostError | null {
   const { name } = protocol;
-  const what = lacks.map((lack) => limits[lack]).join(", and ");
-  if ((isAssumed || isRecognised) && isOurName(name)) {
-    const whose = isAssumed ? "your own" : `ours${what === "" ? "" : `, which ${what}`}`;
+  if (isAssumed && isOurName(name)) {
     return new HostError(
-      what === "" ? "option" : "algorithm",
-      `the protocol ${name} has no hostRequirements, so the host takes it for ${whose}\nIf it wraps ours, copy that function from this version of the package. Otherwise give it another name.`,
+      "option",
+      `the protocol ${name} has no hostRequirements, so the host takes it for your own\nIf it wraps ours, copy that function. Otherwise give it another name.`,
     );
   }
+  const what = lacks.map((lack) => limits[lack]).join(", and ");
   if (what === "") return null;
   const remedies = lacks.map((lack) => {
     const setting = findSetting(protocol, cluster, lack);

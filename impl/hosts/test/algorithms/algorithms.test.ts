@@ -24,17 +24,12 @@ test("Each algorithm says what it needs and gives", () => {
 });
 
 test.each(Object.entries(registry))(
-  "A wrapper of %s that drops its needs gets them back, and a stranger does not",
+  "A wrapper of %s that drops its needs gets the cautious ones",
   (name, { model }) => {
     const cluster = { self: 1, processes: [1, 2, 3], parameters: model.parameters ?? null };
     const { hostRequirements: _, ...protocol } = model.protocol;
-    for (const self of cluster.processes) {
-      const recognised = findRequirements({ ...model, protocol }, { ...cluster, self });
-      expect(recognised).toEqual({ ...requirementsByName[name], isRecognised: true });
-      expect(describeLacks(protocol, cluster, recognised)?.message).toMatch(/takes it for ours.*\nIf it wraps ours/);
-    }
-    const assumed = findRequirements({ protocol: { ...protocol, init: () => ({ mine: true }) } }, cluster);
-    expect(assumed.isAssumed).toBe(true);
+    const assumed = findRequirements({ ...model, protocol }, cluster);
+    expect(assumed).toMatchObject({ isAssumed: true, needs: expect.arrayContaining(["answers in time", "one order"]) });
     expect(describeLacks(protocol, cluster, assumed)?.message).toMatch(/has no hostRequirements.*\nIf it wraps ours/);
     expect(describeLacks({ ...protocol, name: `my-${name}` }, cluster, assumed)).toBeNull();
   },
