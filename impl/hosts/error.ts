@@ -6,7 +6,7 @@ export class HostError extends Error {
    * `address`, `algorithm`, `certificate`, `closed`, `commit-unknown`, `database`, `disk-damaged`, `disk-foreign`,
    * `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `job`, `listen`, `locked`, `log`,
    * `members`, `message`, `no-browser`, `no-leader`, `option`, `order`, `parameters`, `record`, `store`, `tick`,
-   * `transaction`, `transport` or `work-stuck`.
+   * `transaction`, `transport`, `version` or `work-stuck`.
    */
   readonly code: string;
   /** In `onError` and `onWarning`: `true` if this process has left the election for good, `false` if it goes on. */

@@ -11,55 +11,50 @@ import { isQuorum } from "../../spec/quorum.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
 import { HostError } from "./error.ts";
 
-/** The order of another process, compared with that of this one. Earlier releases do not send theirs. */
-export type Likeness = "same" | "other" | "unknown";
-
 type Order = readonly ProcessId[];
 
 export function needsOneOrder({ needs }: HostRequirements): boolean {
   return needs.includes("one order");
 }
 
-export function compareOrders(ours: Order | undefined, theirs: Order | undefined): Likeness {
-  if (ours === undefined || theirs === undefined) return "unknown";
-  return JSON.stringify(ours) === JSON.stringify(theirs) ? "same" : "other";
+export function isSameOrder(ours: Order, theirs: Order): boolean {
+  return JSON.stringify(ours) === JSON.stringify(theirs);
 }
 
 /** What one process has heard about the orders of the others. */
 export class Agreement {
   readonly #processes: Order;
-  readonly #heard: Map<ProcessId, Likeness>;
+  /** For each process that was heard, whether it has the same order. */
+  readonly #heard: Map<ProcessId, boolean>;
 
   constructor(self: ProcessId, processes: Order) {
     this.#processes = processes;
-    this.#heard = new Map([[self, "same"]]);
+    this.#heard = new Map([[self, true]]);
   }
 
   /** Replaces what was heard of this process before. */
-  hear(other: ProcessId, likeness: Likeness): void {
-    this.#heard.set(other, likeness);
+  hear(other: ProcessId, hasSameOrder: boolean): void {
+    this.#heard.set(other, hasSameOrder);
   }
 
   /** Whether this process is known to have the same order. */
   hasSameOrder(other: ProcessId): boolean {
-    return this.#heard.get(other) === "same";
+    return this.#heard.get(other) === true;
   }
 
   /** Whether some process has another order. */
   get isDisputed(): boolean {
-    return [...this.#heard.values()].includes("other");
+    return [...this.#heard.values()].includes(false);
   }
 
-  /** The processes that are not known to agree. One that sends no order agrees, unless it could agree with two sides. */
+  /** The processes that are not known to agree. */
   get missing(): Order {
-    const agreeing: readonly unknown[] = this.isDisputed ? ["same"] : ["same", "unknown"];
-    return this.#processes.filter((process) => !agreeing.includes(this.#heard.get(process)));
+    return this.#processes.filter((process) => !this.hasSameOrder(process));
   }
 
   /** Whether a majority agrees. */
   get isReached(): boolean {
-    const { missing } = this;
-    const agreeing = this.#processes.filter((process) => !missing.includes(process));
+    const agreeing = this.#processes.filter((process) => this.hasSameOrder(process));
     return isQuorum(this.#processes, agreeing);
   }
 }

@@ -94,23 +94,27 @@ test("A runner votes for the sender of the stored texts, and follows it", async 
   expect(await runSecond(null, runners.texts)).toMatchObject({ leadership: { leader: 1 }, durable: { votedFor: 1 } });
 });
 
-test("A runner whose storage names no order waits, and then follows a sender whose texts name none", async () => {
+test("A runner whose storage names no order keeps its epoch, and follows a sender only if that shows its list", async () => {
   const { storage, texts } = JSON.parse(readFileSync(join(released, "0.5.0-ring-runner.json"), "utf8"));
   const { incarnation } = JSON.parse(storage.split("\n")[0]);
   const reported: Leadership[] = [];
+  const warnings: string[] = [];
   const runner = createRunner({
     protocol: tokenRing,
     cluster: { self: 2, processes: [2, 1] },
     send() {},
     storage: { load: () => storage, save() {} },
     onLeader: (leadership) => reported.push(leadership),
+    onWarning: ({ code }) => warnings.push(code),
     clock: { now: () => incarnation, wait: () => () => {} },
   });
   onTestFinished(() => runner.stop());
   await Promise.resolve();
-  expect(reported).toEqual([]);
   // The texts were sent to the start that wrote the storage, and this is the next one.
-  for (const text of texts) runner.receive(text.replace(`"toIncarnation":${incarnation}`, '"toIncarnation":null'));
+  const letters = texts.map((text: string) => ({ ...JSON.parse(text), toIncarnation: null }));
+  for (const letter of letters) runner.receive(JSON.stringify(letter));
+  expect([reported, warnings]).toEqual([[], ["version"]]);
+  for (const letter of letters) runner.receive(JSON.stringify({ ...letter, order: [2, 1] }));
   expect(reported).toEqual([
     { leader: null, epoch: 1 },
     { leader: 1, epoch: 1 },

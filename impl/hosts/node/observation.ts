@@ -24,7 +24,7 @@ const retryMs = 250;
 export class Observation {
   /** The last report; `null` while there is no connection. */
   said: Leadership | null = null;
-  /** The name of the leader in the last report. Earlier releases send none. */
+  /** The name of the leader in the last report. */
   leaderName: string | null = null;
   readonly #observed: Observed;
   readonly #changed: () => void;
@@ -85,7 +85,7 @@ export class Observation {
     if (kind === "refusal") this.#refused(String(content));
     else if (kind === "leader" && isAnswer(content)) {
       const [leader, epoch, beatMs, name] = content;
-      this.leaderName = typeof name === "string" ? name : null;
+      this.leaderName = name;
       this.#wait(silentBeats * beatMs);
       this.said = epoch === null ? { leader } : { leader, epoch };
       this.#changed();
@@ -107,12 +107,13 @@ export class Observation {
   }
 }
 
-/** Whether this is a valid report: the leader, its epoch, and the interval of reports in milliseconds. */
+/** Whether this is a valid report: the leader, its epoch, the interval of reports in milliseconds, and its name. */
 function isAnswer(
   content: unknown,
-): content is readonly [leader: ProcessId | null, epoch: number | null, beatMs: number, name?: unknown] {
-  if (!Array.isArray(content) || ![3, 4].includes(content.length)) return false;
-  const [leader, epoch, beatMs] = content as readonly unknown[];
+): content is readonly [leader: ProcessId | null, epoch: number | null, beatMs: number, name: string | null] {
+  if (!Array.isArray(content) || content.length !== 4) return false;
+  const [leader, epoch, beatMs, name] = content as readonly unknown[];
   const isNumber = (value: unknown): boolean => Number.isSafeInteger(value);
-  return (leader === null || isNumber(leader)) && (epoch === null || isNumber(epoch)) && isNumber(beatMs);
+  const isLeader = leader === null ? name === null : isNumber(leader) && typeof name === "string";
+  return isLeader && (epoch === null || isNumber(epoch)) && isNumber(beatMs);
 }

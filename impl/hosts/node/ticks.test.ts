@@ -1,4 +1,4 @@
-/** Processes with different ticks. `.ci/releases` has the tests with processes of earlier releases. */
+/** Processes with different ticks. */
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,8 +12,7 @@ import { bullyModel } from "../../algorithms/bully/model.ts";
 import { isLeaseMessage } from "../../algorithms/lease/index.ts";
 import { leaseModel } from "../../algorithms/lease/model.ts";
 import { findRequirements } from "../needs.ts";
-import { Names } from "../portable/names.ts";
-import { chooseTickPolicy, Ticks } from "../portable/ticks.ts";
+import { chooseTickPolicy } from "../portable/ticks.ts";
 import { requirementsByName } from "../test/algorithms/requirements.ts";
 import { freePorts } from "../test/ports.ts";
 import { createElector, type DefaultElectorOptions, type Elector, type HostError } from "./index.ts";
@@ -59,22 +58,6 @@ test("Raft with lease reads relies on time, and so may a user's protocol", () =>
   const cluster = { self: 1, processes: [1], parameters: { priority: {}, leaderLease: true } };
   expect(chooseTickPolicy(findRequirements({ protocol }, cluster))).toBe("refuse");
   expect(chooseTickPolicy(findRequirements({ protocol: { ...protocol, name: "mine" } }, cluster))).toBe("withdraw");
-});
-
-test.each([
-  [250, true, null, "runs version 0.1.0-79de08a, whose default is tickMs: 50"],
-  [250, false, null, null],
-  [250, true, { beatMs: 250 }, null],
-  [50, false, { beatMs: 250 }, "process 2 of 250 ms"],
-  [250, true, { beatMs: 125 }, "process 2 of at most 125 ms"],
-  [50, false, { beatMs: 125 }, null],
-  [50, false, { beatMs: 125, tickMs: 60 }, "process 2 of 60 ms"],
-])("A lease with a tick of %d ms (default: %s) meets the terms %j", (tickMs, isDefault, sent, said) => {
-  const cluster = { self: 1, processes: [1, 2], parameters: null };
-  const terms = sent && { members: [1, 2], parameters: null, epoch: 1, ...sent };
-  const ticks = new Ticks("lease", requirementsByName["lease"]!, cluster.self, { tickMs, isDefault }, new Names([]));
-  const mismatch = ticks.judge(1, { id: 2, incarnation: 1, hasPulse: sent !== null }, terms);
-  expect(mismatch?.error?.message ?? null).toEqual(said && expect.stringContaining(said));
 });
 
 test("Raft elects a leader with different ticks", async () => {

@@ -50,19 +50,16 @@ export interface Party {
 export interface Other {
   readonly id: ProcessId;
   readonly incarnation: number;
-  /** Whether it sends terms and pulses. Version 0.1.0-79de08a does not. */
-  readonly hasPulse: boolean;
 }
 
 /** The events of a connection. */
 export interface ConnectionReports {
   /** The other end has identified itself. Returns why it is refused, or `null`. */
   greeted(connection: Connection, other: Other): ConnectionRefusal | null;
-  /**
-   * The other end has sent its terms, if it has any. Returns why they are refused, or `null`. After
-   * that, messages may follow.
-   */
-  agreed(connection: Connection, other: Other, terms: Terms | null): ConnectionRefusal | null;
+  /** The other end has sent its terms. Returns why they are refused, or `null`. After that, messages may follow. */
+  agreed(connection: Connection, other: Other, terms: Terms): ConnectionRefusal | null;
+  /** The other end has identified itself, but its greeting or its terms are not those of this version. */
+  misunderstood(other: Other): void;
   /** The other end is an observer. Returns why it is refused, or `null`. */
   observed(connection: Connection): ConnectionRefusal | null;
   /** The other end looks for a twin. Returns the answer, or `null` for none. */
@@ -108,8 +105,6 @@ export class Connection {
   #news: News | null = null;
   /** Whether the other end is an observer. */
   #isObserved = false;
-  /** Observers of earlier releases do not ask for names, and refuse a report that has one. */
-  #wantsNames = false;
   #isClosed = false;
   /** The callers that wait for a sign of life from the other end. */
   #challenges: { readonly at: number; readonly answer: (isAlive: boolean) => void }[] = [];
@@ -156,7 +151,7 @@ export class Connection {
 
   /** Whether the other end takes messages, which it shows by a pulse. It may first wait for an earlier program to fall silent. */
   get isWelcome(): boolean {
-    return this.#hasHeardPulse || this.#other?.hasPulse === false;
+    return this.#hasHeardPulse;
   }
 
   /** Identifies this process to the other end, which should be the process `to`. */
@@ -176,19 +171,18 @@ export class Connection {
 
   /** Closes the connection if the other end is silent. Otherwise sends a sign of life. Called every beat. */
   beat(): void {
-    if (this.#other?.hasPulse === true && this.#pulse.silenceMs > this.#mostSilenceMs) this.refuse("silent");
+    if (this.#pulse.silenceMs > this.#mostSilenceMs) this.refuse("silent");
     else this.showLife();
   }
 
-  /** Sends a pulse, if the other end knows them. */
+  /** Sends a pulse, once the other end has identified itself. */
   showLife(): void {
-    if (this.#other?.hasPulse === true) this.#sendPulse(this.#other);
+    if (this.#other !== null) this.#sendPulse(this.#other);
   }
 
   /** Reports the leader to an observer. An observer that does not read is disconnected. */
   inform({ leader, epoch, name }: NamedLeadership): void {
-    const report = [leader, epoch ?? null, this.#party.beatMs, ...(this.#wantsNames ? [name] : [])];
-    if (!this.#send("leader", 0, report)) this.close();
+    if (!this.#send("leader", 0, [leader, epoch ?? null, this.#party.beatMs, name])) this.close();
   }
 
   /**
@@ -213,8 +207,7 @@ export class Connection {
   /** Counts the reason, sends it to the other end, and closes the connection. */
   turnAway(why: ConnectionRefusal): void {
     if (this.#isClosed) return;
-    const other = this.#other;
-    if (this.#isObserved || other?.hasPulse === true) this.#send("refusal", other?.id ?? 0, why);
+    this.#send("refusal", this.#other?.id ?? 0, why);
     this.#reports.refused(why);
     this.close();
   }
@@ -248,7 +241,6 @@ export class Connection {
   /** Sends a pulse, and returns the time in it. */
   #sendPulse(other: Other): number {
     const { at, echo } = this.#pulse.beat();
-    // Earlier releases refuse a longer content, and ignore the receiver's incarnation in a pulse.
     this.#send("pulse", other.id, [at, echo], formatNews(this.#party.news()));
     return at;
   }
@@ -275,7 +267,6 @@ export class Connection {
     const other = this.#other;
     if (frame.kind === "observe") {
       clearTimeout(this.#patience);
-      this.#wantsNames = frame.content === "names";
       return this.#reports.observed(this);
     }
     if (frame.kind === "probe") {
@@ -288,7 +279,7 @@ export class Connection {
     switch (frame.kind) {
       case "terms": {
         const terms = termsOf(frame.content);
-        return terms === null ? "garbage" : this.#agree(other, terms);
+        return terms === null ? this.#misunderstand(other) : this.#agree(other, terms);
       }
       case "pulse": {
         const beat = beatOf(frame.content);
@@ -305,32 +296,36 @@ export class Connection {
         this.#reports.turnedAway(String(frame.content));
         return null;
       default:
-        if (other.hasPulse && !this.#party.takesOld && this.#pulse.ageMs > this.#mostSilenceMs)
-          this.#reports.refused("too old");
+        if (!this.#party.takesOld && this.#pulse.ageMs > this.#mostSilenceMs) this.#reports.refused("too old");
         else this.#reports.message(frame);
         return null;
     }
   }
 
   #meet({ from: id, incarnation, toIncarnation }: Frame): ConnectionRefusal | null {
-    const other = { id, incarnation, hasPulse: (toIncarnation ?? 1) >= greeting };
+    const other = { id, incarnation };
     this.#other = other;
     const refusal = this.#reports.greeted(this, other);
     if (refusal !== null || this.#isClosed) return refusal;
-    if (!other.hasPulse) return this.#agree(other, null);
+    if ((toIncarnation ?? 0) < greeting) return this.#misunderstand(other);
     this.#termsAt = this.#pulse.beat().at;
     this.#send("terms", id, this.#party.terms(id));
     return null;
   }
 
-  #agree(other: Other, terms: Terms | null): ConnectionRefusal | null {
+  #misunderstand(other: Other): ConnectionRefusal {
+    this.#reports.misunderstood(other);
+    return "another version";
+  }
+
+  #agree(other: Other, terms: Terms): ConnectionRefusal | null {
     this.#hasAgreed = true;
-    this.#token = terms?.token;
+    this.#token = terms.token;
     clearTimeout(this.#patience);
     // The other end sends messages only after it has read our terms. Our hello may have waited for it for seconds.
     this.#pulse.take({ at: 0, echo: this.#termsAt });
     // A process with longer ticks sends signs of life less often.
-    this.#mostSilenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);
+    this.#mostSilenceMs = silentBeats * Math.max(this.#party.beatMs, terms.beatMs);
     return this.#isClosed ? null : this.#reports.agreed(this, other, terms);
   }
 

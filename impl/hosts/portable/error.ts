@@ -22,19 +22,20 @@ export function describeTransportError(cause: unknown): HostError {
 export function describeOtherSetting(
   what: "members" | "parameters",
   { self, other, here, there }: Readonly<Record<"self" | "other" | "here" | "there", string>>,
+  remedy: string,
 ): HostError {
   return new HostError(
     what,
-    `process ${self} was started with other ${what} than process ${other}, which runs already: ${here} here, ${there} there\nThey do not talk to each other. Start all processes with the same ${what}. Do not wait for isReady in between.`,
+    `process ${self} was started with other ${what} than process ${other}, which runs already: ${here} here, ${there} there\nThey do not talk to each other. ${remedy}`,
   );
 }
 
-/** The same error, if one process has replaced the names in its parameters by numbers, and the other has not. */
-export function describeIgnoredNames({ self, other }: Readonly<Record<"self" | "other", string>>): HostError {
-  const what = `process ${self} and process ${other} have the same parameters, but only one of them reads the names of processes in these`;
-  const cause = "Version 0.5.0 and earlier ignore such names, and so does a protocol without namesInParameters.";
-  const remedy = "Stop all processes, and then start them with the same version and protocol.";
-  return new HostError("parameters", `${what}\nThey do not talk to each other. ${cause} ${remedy}`);
+/** The error about a listed process whose greeting or terms this one cannot read. */
+export function describeOtherVersion(self: string, other: string): HostError {
+  return new HostError(
+    "version",
+    `process ${self} does not understand process ${other}, which probably runs another version of the package\nThey do not talk to each other. Stop all processes, and then start them with the same version.`,
+  );
 }
 
 /** The warning after the removal of a majority, if `firstEpoch` replaces the clock. */

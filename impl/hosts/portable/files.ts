@@ -50,8 +50,6 @@ export class Files {
   /** What the storage has once all writes have ended. */
   #latest: Kept | null = null;
   #hasLoaded = false;
-  #hasReread = false;
-  #hasWarned = false;
   #loaded: string | null = null;
   /** Is fulfilled when the last call has ended. */
   #idle: Promise<void> = Promise.resolve();
@@ -111,25 +109,6 @@ export class Files {
    */
   read(): Promise<void> {
     return this.#inTurn("load", () => this.#read());
-  }
-
-  /**
-   * Reads the storage as a precaution, although no other program with this id has been seen. Early releases called
-   * `load` only once, and some storages rely on that. So if it has never worked twice, its failure is only a warning.
-   *
-   * @throws HostError
-   */
-  async reread(): Promise<void> {
-    try {
-      await this.read();
-      this.#hasReread = true;
-    } catch (cause) {
-      if (this.#hasReread || !(cause instanceof HostError) || cause.code !== "disk-unreadable") throw cause;
-      const remedy =
-        "This process goes on with what it knows. Let load work more than once, or it misses the votes of a program with the same id.";
-      if (!this.#hasWarned) this.#reports.warn(new HostError(cause.code, `${cause.message}\n${remedy}`, { cause }));
-      this.#hasWarned = true;
-    }
   }
 
   /** Writes to the disk, and then calls `done`. */

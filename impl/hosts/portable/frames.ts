@@ -3,10 +3,6 @@
  *
  * Every frame contains the version of this format, the cluster, the sender with its incarnation,
  * and the receiver. Every part of a frame is checked before it is used.
- *
- * Version 0.1.0-79de08a only knows `hello` and `message`. It ignores `toIncarnation` in a hello, so
- * later releases use this field for the version of the greeting. If both ends have one, they also
- * exchange `terms` and `pulse` frames.
  */
 import { fromJson, toJson } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
@@ -14,7 +10,7 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 /** The version of the format of frames. */
 export const wireVersion = 1;
 
-/** The version of the greeting in this release: see above. */
+/** The version of the greeting: a `hello`, then `terms`, then pulses. A process with a lower one is refused. */
 export const greeting = 2;
 
 /** The longest JSON of a frame, in bytes. */
@@ -29,7 +25,7 @@ export interface Frame {
   readonly to: ProcessId;
   /**
    * The incarnation of the receiver; `null` if the sender knew of none. In a hello, the version of
-   * the sender's greeting, and `null` in version 0.1.0-79de08a.
+   * the sender's greeting. In a pulse, the sender's news.
    */
   readonly toIncarnation: number | null;
   readonly kind: FrameKind;

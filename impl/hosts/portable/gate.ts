@@ -117,12 +117,10 @@ export class Gate {
     if (isOutdated()) return;
     await network.whenAlone();
     if (isOutdated()) return;
-    if (this.mustRead) {
+    // Even if no other program has answered, one may have saved and left since the last read.
+    if (this.mustRead || (mayLoadAgain && network.mayHaveTwin)) {
       this.mustRead = false;
       await files.read();
-    } else if (mayLoadAgain && network.mayHaveTwin) {
-      // Even if no other program has answered, one may have saved and left since the last read.
-      await files.reread();
     }
     if (isOutdated()) return;
     const { kept } = files;

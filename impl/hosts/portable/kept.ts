@@ -10,7 +10,7 @@ export interface Kept {
   readonly incarnation: number;
   /** Undefined if the process has never taken part. */
   readonly durable: unknown;
-  /** The processes of the election, in ascending order; absent in files of version 0.1.0-79de08a. */
+  /** A fixed list, in ascending order; absent in files of version 0.1.0-79de08a. */
   readonly members?: readonly ProcessId[];
   /** The processes as they were listed, if that matters: see `order.ts`. */
   readonly order?: readonly ProcessId[];
@@ -20,12 +20,12 @@ export interface Kept {
   readonly highestEpoch?: number;
   /** A `firstEpoch` that was ignored at the first start. To use it at a restart would put this process far above the others. */
   readonly ignoredEpoch?: number;
-  /** Earlier lists of processes, as long as processes with these lists may still take part. */
-  readonly former?: readonly (readonly ProcessId[])[];
-  /** Whose votes count; absent in files from before version 0.3.0. */
+  /** Whose votes count with a fixed list; absent in files from before version 0.3.0. */
   readonly voting?: Voting;
-  /** Earlier values of `voting`, as long as processes with these may still take part. */
+  /** Only read. Up to version 0.6.0, a process that was waiting for a change kept its earlier lists here. */
+  readonly former?: readonly (readonly ProcessId[])[];
+  /** The same for `voting`. */
   readonly formerVotings?: readonly Voting[];
-  /** With agreed voters, this replaces the fields above. Earlier releases ignore it, and drop it when they vote. */
+  /** With agreed voters, this replaces the list and `voting`, and `durable` is only the part that belongs to Raft. */
   readonly agreed?: { readonly durable: VotersDurable; readonly contacts: readonly Contact[] };
 }

@@ -7,6 +7,7 @@ import { Runner } from "../runner.ts";
 import { Wire } from "../test/algorithms/wire.ts";
 import { Bus, createMemoryStorage } from "../test/bus.ts";
 import { advance, Fleet } from "../test/fleet.ts";
+import { rewriteFrames, withoutGreeting } from "../test/other-version.ts";
 import { AgreedVoters } from "./agreed-voters/agreed-voters.ts";
 import { FixedList } from "./fixed-list/fixed-list.ts";
 import { Gate } from "./gate.ts";
@@ -75,6 +76,11 @@ const reports: Readonly<Record<keyof NetworkReports, Play>> = {
   agreed(scene) {
     scene.plant(AgreedVoters.prototype, "judge");
     return scene.startBoth();
+  },
+  async misunderstood(scene) {
+    scene.plant(FixedList.prototype, "noteOtherVersion");
+    await scene.start(1, fixed);
+    await scene.start(2, { ...fixed, transport: rewriteFrames(scene.wire.connect(), withoutGreeting) });
   },
   meeting(scene) {
     scene.plant(Runner.prototype, "feed", (_, input) => Object(input).type === "meeting");
@@ -155,21 +161,6 @@ const others: Readonly<Record<string, Play>> = {
   "the later part of changed"(scene) {
     scene.plant(FixedList.prototype, "noteConnections");
     return scene.startBoth(fixed);
-  },
-  async "the later part of agreed"(scene) {
-    let hasJudged = false;
-    scene.plant(FixedList.prototype, "judge", () => {
-      hasJudged = true;
-      return false;
-    });
-    await scene.start(1, fixed);
-    // Only a process that checks whether it may start asks this. It is refused, so `changed` does not follow.
-    vi.spyOn(Gate.prototype, "isResting", "get").mockImplementation(() => {
-      if (!hasJudged) return false;
-      vi.spyOn(Gate.prototype, "isResting", "get").mockReturnValue(false);
-      throw scene.fault;
-    });
-    await scene.start(2, { ...fixed, processes: [1, 2, 3] });
   },
   "the question for the terms"(scene) {
     scene.plant(FixedList.prototype, "describeTerms");

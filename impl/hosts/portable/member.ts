@@ -22,7 +22,6 @@
  * passes the test of messages. The algorithm names a as the leader, and `#tell` passes that to the herald. If the
  * algorithm throws instead, b closes its connections, and `onError` gets the error with `isFatal`.
  */
-import { fillParameters } from "../../../spec/parameters.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findTraits } from "../../algorithms/requirements.ts";
@@ -41,7 +40,7 @@ import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { AgreedVoters } from "./agreed-voters/agreed-voters.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
 import type { Counters } from "./counters.ts";
-import { type CountedErrors, HostError, skipRepeats } from "./error.ts";
+import { type CountedErrors, describeOtherVersion, HostError, skipRepeats } from "./error.ts";
 import { Files } from "./files.ts";
 import { FixedList } from "./fixed-list/fixed-list.ts";
 import type { Frame } from "./frames.ts";
@@ -55,13 +54,13 @@ import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
 import { Restraint } from "./restraint.ts";
 import type { Services } from "./services.ts";
-import type { Terms } from "./terms.ts";
+import type { MembershipTerms, Terms } from "./terms.ts";
 import { Ticks } from "./ticks.ts";
 import { hostTime, runSoon } from "./time.ts";
 import { Transfer } from "./transfer.ts";
 
 /** Stands in for terms that could not be computed. The member has ended then, so they are never sent. */
-const noTerms: Omit<Terms, "beatMs"> = { members: [], parameters: null, epoch: null };
+const noTerms: MembershipTerms = { members: [], parameters: null, epoch: null };
 
 export class Member {
   readonly id: ProcessId;
@@ -94,8 +93,7 @@ export class Member {
   constructor(checked: Checked, services: Services, errors: CountedErrors) {
     const { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters } = checked;
     const { transport, storage, mayLoadAgain, createLog } = services;
-    const { algorithm } = options;
-    const parameters = fillParameters(algorithm.protocol, options.parameters);
+    const { algorithm, parameters } = options;
     this.id = id;
     this.#options = options;
     this.#errors = errors;
@@ -107,9 +105,8 @@ export class Member {
     const first = arrangeCluster(algorithm, { self: id, processes: ids, parameters });
     const requirements = findRequirements(algorithm, first);
     this.#tickMs = tickMs;
-    const tick = { tickMs, isDefault: options.tickMs === undefined };
     this.#requirements = requirements;
-    this.#ticks = new Ticks(this.#protocol.name, requirements, id, tick, names);
+    this.#ticks = new Ticks(this.#protocol.name, requirements, id, tickMs, names);
     const owner = { cluster, process: id, protocol: this.#protocol.name };
     this.#files = new Files(storage, createLog(errors.report), owner, names.of(id), {
       stalled: (error) => {
@@ -157,7 +154,7 @@ export class Member {
       wait: hostTime.wait,
       release: () => this.#handOver(),
       leave: () => this.#leave(),
-      explainVacancy: () => this.#herald.explain(this.#membership.explainWait()),
+      explainVacancy: () => this.#herald.explain(this.#membership.explainWait?.() ?? null),
       checkCanAbstain: () => checkCanAbstain(this.#protocol.name, requirements),
       // A follower first reads the messages that have waited, or it would miss a healthy leader.
       catchUp: () => {
@@ -184,6 +181,10 @@ export class Member {
       },
       this.#guardReports({
         agreed: (other, terms, hasDialled) => this.#agreed(other, terms, hasDialled),
+        misunderstood: (other) => {
+          this.#membership.noteOtherVersion?.(other);
+          this.#reporter.reportOnce(describeOtherVersion(names.of(id), names.of(other)));
+        },
         turnedAway: (by, why) => this.#giveWay(`process ${names.of(by)} refuses process ${names.of(id)}: ${why}`),
         foundUnlisted: () => this.#membership.noteUnlisted?.(),
         foundTwin: () => this.#giveWay(`another program answers at the address of process ${names.of(id)}`),
@@ -385,13 +386,13 @@ export class Member {
   }
 
   /** Another process has sent its terms. */
-  #agreed(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null {
+  #agreed(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null {
     const mismatch = this.#ticks.judge(this.#gate.incarnation, other, terms);
     if (mismatch?.withdraws) this.#gate.pause();
     if (mismatch?.error) this.#errors.report(mismatch.error);
     if (mismatch !== null) return "other tick";
     const refusal = this.#membership.judge(other, terms, hasDialled);
-    const risk = refusal === null && terms !== null ? this.#ticks.describeRisk(other.id, terms) : null;
+    const risk = refusal === null ? this.#ticks.describeRisk(other.id, terms) : null;
     if (risk !== null) this.#warnOnce(risk);
     return refusal;
   }

@@ -18,7 +18,7 @@ import type { Kept } from "./kept.ts";
 import type { Network } from "./network.ts";
 import type { News } from "./pulse.ts";
 import type { Reporter } from "./reporter.ts";
-import type { Terms } from "./terms.ts";
+import type { MembershipTerms, Terms } from "./terms.ts";
 
 export interface Membership {
   /** The list in use, and the parameters of the algorithm. */
@@ -32,9 +32,9 @@ export interface Membership {
   /** The algorithm has stopped. */
   stop(): void;
   /** The terms that this process sends to another one. */
-  describeTerms(to: ProcessId): Omit<Terms, "beatMs">;
-  /** Why another process is refused, or `null`. Version 0.1.0-79de08a has no terms. */
-  judge(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
+  describeTerms(to: ProcessId): MembershipTerms;
+  /** Why another process is refused, or `null`. */
+  judge(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null;
   /** The message in a frame as the reducer takes it; `null` if the frame has none. */
   read(frame: Frame): { readonly message: unknown } | null;
   /** What the warning says if `read` has found no message. */
@@ -44,11 +44,11 @@ export interface Membership {
   /** What the program is to know of the leader that the algorithm names. */
   review(leadership: Leadership): Leadership;
   /** Why nobody leads, a line break, and the remedy; `null` unless a change of the list is the reason. */
-  explainWait(): string | null;
+  explainWait?(): string | null;
   /** Another process has sent a pulse. */
   hear(news: News): void;
   /** The connection to a process with these terms stands. */
-  meet?(other: ProcessId, terms: Terms | null): void;
+  meet?(other: ProcessId, terms: Terms): void;
   /** The connection to a process has ended. */
   lose?(other: ProcessId): void;
   /** The process is closed, and does not lead. Is fulfilled when the others can do without it; `null` if they can now. */
@@ -57,6 +57,8 @@ export interface Membership {
   noteConnections?(): void;
   /** A process that is not in the list was refused. */
   noteUnlisted?(): void;
+  /** A listed process was refused, since it runs a version that this one does not understand. */
+  noteOtherVersion?(other: ProcessId): void;
   noteMayLead?(): void;
   /** A message has arrived before the start of the algorithm. */
   keep?(frame: Frame): void;

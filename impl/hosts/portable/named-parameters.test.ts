@@ -55,7 +55,7 @@ describe.for(cases)("%s, case %#", ([algorithm, write]) => {
   );
 
   if (["chang-roberts", "omni-paxos", "raft", "zookeeper"].includes(algorithm)) {
-    test("a name that is no process gives a warning, and the reducer gets it as in 0.5.0", async () => {
+    test("a name that is no process gives a warning, and the reducer gets it unchanged", async () => {
       const { read, warnings } = await start(algorithm, misspelt);
       expect(read).toMatchObject(misspelt);
       expect(warnings).toEqual([message]);
@@ -72,11 +72,11 @@ test.for([
   { log: { gone: { term: 1, index: 1 } } },
   { learners: ["gone"] },
   { witnesses: ["gone"] },
-])("The default algorithm refuses %j as in 0.5.0", async (parameters) => {
+])("The default algorithm refuses %j", async (parameters) => {
   await expect(new NamedCluster().start("web-0", { parameters })).rejects.toThrow('"gone", which is no process');
 });
 
-describe("Omni-Paxos beside a process that ignores names, as 0.5.0 does", () => {
+describe("Omni-Paxos beside a protocol that does not read names", () => {
   const ignoring = {
     ...omniPaxosModel,
     protocol: { ...omniPaxosModel.protocol, namesInParameters: { priority: "text" } },
@@ -91,11 +91,9 @@ describe("Omni-Paxos beside a process that ignores names, as 0.5.0 does", () => 
     return cluster;
   }
 
-  test("is refused with the cause, since the two would give a ballot to different owners", async () => {
+  test("is refused, since the two would give a ballot to different owners", async () => {
     const { errors } = await meet({ "web-1": 5 }, { "web-1": 5 });
-    expect(errors.map(({ message }) => message)).toEqual([
-      "process web-1 and process web-0 have the same parameters, but only one of them reads the names of processes in these\nThey do not talk to each other. Version 0.5.0 and earlier ignore such names, and so does a protocol without namesInParameters. Stop all processes, and then start them with the same version and protocol.",
-    ]);
+    expect(errors[0]).toMatchObject({ code: "parameters", message: expect.stringContaining("parameters, protocol") });
   });
 
   test("is refused with both values if these differ", async () => {

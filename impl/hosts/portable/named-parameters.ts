@@ -7,14 +7,13 @@
  * - In a place that it declares, a name becomes its number. Any other text stays, like a number that is no process:
  *   the algorithm refuses it, or the host warns.
  * - In a parameter that it declares to have no names, a name is refused.
- * - Anywhere else a name stays, since released programs may rely on that. The host gives a warning.
+ * - Anywhere else a name stays, since the reducer may want the text. The host gives a warning.
  */
 
 import type { Protocol } from "../../../spec/protocol.ts";
-import { writeSorted } from "../../../spec/values.ts";
 import { HostError } from "../error.ts";
 import { findPlaces, isCollection, listMentions, type Mention, replaceNames } from "../parameter-names.ts";
-import { type Names, numberOf } from "./names.ts";
+import { numberOf } from "./names.ts";
 
 /**
  * The parameters with numbers in place of names, and a warning for each name that has stayed.
@@ -61,18 +60,6 @@ export function describeMisspeltName(
   if (misspelt === undefined) return null;
   const what = `parameters.${misspelt.parameter} names ${JSON.stringify(misspelt.name)}, which is no process`;
   return new HostError("option", `createElector: ${what}\nGive one of ${listed.join(", ")}.`);
-}
-
-/** Whether two sets of parameters are equal once every name of a process in them is replaced by its number. */
-export function differOnlyInNames(ours: unknown, theirs: unknown, names: Names): boolean {
-  const toNumber = (text: string): string | number => (names.has(numberOf(text)) ? numberOf(text) : text);
-  const replace = (part: unknown): unknown => {
-    if (typeof part === "string") return toNumber(part);
-    if (typeof part !== "object" || part === null) return part;
-    if (Array.isArray(part)) return part.map(replace);
-    return Object.fromEntries(Object.entries(part).map(([key, each]) => [toNumber(key), replace(each)]));
-  };
-  return writeSorted(replace(ours)) === writeSorted(replace(theirs));
 }
 
 function isNumeral(name: string): boolean {

@@ -7,7 +7,7 @@ import { createMemoryCluster } from "../memory/index.ts";
 import { requirementsByName } from "../test/algorithms/requirements.ts";
 import { numberOf } from "./names.ts";
 
-test("The number of a name comes from SHA-256, as in the files of earlier releases", { tags: "long" }, () => {
+test("The number of a name comes from SHA-256, as in stored files", { tags: "long" }, () => {
   const names = fc.string({ unit: "binary", maxLength: 150, size: "max" }).map((text) => `n${text}`);
   fc.assert(
     fc.property(names, (name) => {

@@ -31,13 +31,15 @@ import { TwinCheck } from "./twin-check.ts";
 export interface NetworkReports {
   meeting(other: ProcessId, incarnation: number): void;
   /** Messages can go to a process with these terms from now on. */
-  met(other: ProcessId, terms: Terms | null): void;
+  met(other: ProcessId, terms: Terms): void;
   /** The connection to another process stands, or has ended. */
   changed(other: ProcessId, isConnected: boolean): void;
   /** After its connection has ended, the port of another process refuses a new one. */
   foundClosed(refusals: Refusals): void;
-  /** Another process has sent its terms; version 0.1.0-79de08a has none. Returns why it is refused, or `null`. */
-  agreed(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
+  /** Another process has sent its terms. Returns why it is refused, or `null`. */
+  agreed(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null;
+  /** A listed process was refused, since its greeting or its terms are not those of this version. */
+  misunderstood(other: ProcessId): void;
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
@@ -90,6 +92,7 @@ const unheard: ConnectionReports = {
   ...{ message() {}, heard() {}, welcomed() {}, failed() {}, refused() {}, turnedAway() {}, closed() {}, drained() {} },
   greeted: () => "stranger",
   agreed: () => "stranger",
+  misunderstood() {},
   observed: () => "stranger",
   probed: () => null,
 };
@@ -411,6 +414,9 @@ export class Network {
         this.#admit(connection, other, terms);
         return null;
       },
+      misunderstood: ({ id }) => {
+        if (this.#options.others.includes(id)) this.#reports.misunderstood(id);
+      },
       observed: (connection) => {
         if (closeIfResting()) return null;
         this.#strangers.delete(connection);
@@ -453,7 +459,7 @@ export class Network {
     connection: Connection,
     channel: Channel,
     expected: ProcessId | null,
-    { id, incarnation, hasPulse }: Other,
+    { id, incarnation }: Other,
   ): ConnectionRefusal | null {
     this.#strangers.delete(connection);
     const { self, others, admitsUnlisted } = this.#options;
@@ -461,10 +467,9 @@ export class Network {
     const isReversed = expected === null ? id > self : id < self;
     if (!isListed && id !== self) this.#reports.foundUnlisted();
     if (id === self || id !== (expected ?? id)) return "stranger";
-    if ((!isListed || isReversed) && !(admitsUnlisted && hasPulse)) return "stranger";
+    if ((!isListed || isReversed) && !admitsUnlisted) return "stranger";
     if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
-    if (!hasPulse && this.#isOlder(id, incarnation)) return "an older incarnation connects";
     this.#noteGreeting(id);
     const standing = this.#links.get(id)?.connection;
     // A process gives up its call to a lower one that has connected in the meantime. So a call that it goes on with
@@ -495,7 +500,7 @@ export class Network {
    * ended unnoticed, or two processes have the same number. In the second case, the newer one is
    * refused.
    */
-  #admit(connection: Connection, other: Other, terms: Terms | null): void {
+  #admit(connection: Connection, other: Other, terms: Terms): void {
     if (!this.#links.has(other.id)) this.#addLink(other.id).open();
     const link = this.#links.get(other.id)!;
     const standing = link.connection;
@@ -516,7 +521,7 @@ export class Network {
     const isSpare = isSame && this.#reversed.has(connection) && !this.#reversed.has(standing);
     if (isSpare) connection.close();
     else if (this.#isOlder(other.id, other.incarnation)) connection.turnAway("an older incarnation connects");
-    else if (standing?.other?.hasPulse !== true || isSame) admit();
+    else if (standing === null || isSame) admit();
     else
       standing.challenge((isAlive) => {
         if (isAlive) connection.turnAway("the same process runs already");

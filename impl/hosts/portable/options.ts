@@ -1,8 +1,8 @@
-import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
 import type { MessageTest } from "../../../spec/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { fillParameters } from "../../../spec/parameters.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { isOurName } from "../../algorithms/requirements.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
 import { findModelMistake } from "../given-algorithm.ts";
@@ -14,12 +14,11 @@ import { findRequirements } from "../needs.ts";
 import type { WithNames } from "../parameter-names.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
-import { isOurName } from "../wrappers.ts";
 import { HostError } from "./error.ts";
 import { describeMisspeltName, numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
-import { completeParameters } from "./parameters.ts";
+import { completeParameters, stateSwitches } from "./parameters.ts";
 import { standard } from "./standard.ts";
 
 /** The options of one process of an election that do not depend on its transport and storage. */
@@ -51,7 +50,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /** Whether this process competes for the lead. You can change it later. @defaultValue `true` */
   readonly mayLead?: boolean;
   /**
-   * The algorithm's parameters. For your own protocol, give all of them. Our algorithms and their copies have defaults.
+   * The algorithm's parameters. For your own protocol, give all of them. In our algorithms and their copies, one that you leave out has its default.
    *
    * @remarks
    * You can name a process by its name wherever the protocol's `namesInParameters` says so, as ours do. Elsewhere, use
@@ -130,6 +129,8 @@ export interface Checked {
   readonly names: Names;
   readonly tickMs: number;
   readonly queueMost: number;
+  /** The parameters in the terms: those that were given, and each switch that is on. With names in them, all. */
+  readonly statedParameters: unknown;
   /** Whether the program has left the algorithm to the host. Otherwise its list is fixed. */
   readonly agreesOnVoters: boolean;
 }
@@ -150,9 +151,7 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const { tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
   const algorithm: CommonOptions<Vocabulary>["algorithm"] = given.algorithm ?? standard;
   const check = checkOption;
-  const isStandard = algorithm.protocol?.name === standard.protocol.name;
-  const isMessage =
-    given.isMessage ?? algorithm.isMessage?.bind(algorithm) ?? (isStandard ? isRaftProductionMessage : undefined);
+  const isMessage = given.isMessage ?? algorithm.isMessage?.bind(algorithm);
   const numbers = listed.map(numberOf);
   const twice = listed.find((_, i) => numbers.indexOf(numbers[i]!) < i);
   check(twice === undefined, `processes names ${twice} twice\nGive each process a name of its own.`);
@@ -170,15 +169,14 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const written = isOurs ? completeParameters(chosen, algorithm.parameters) : chosen;
   const withDefaults = fillParameters(algorithm.protocol, written);
   const { parameters: filled, warnings } = numberParameters(algorithm.protocol, withDefaults, listed);
-  // Processes compare their parameters, and those of earlier releases send them without the defaults.
-  const parameters = filled === withDefaults ? written : filled;
+  const statedParameters = filled === withDefaults ? stateSwitches(written, filled) : filled;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
   const options = {
     ...given,
     algorithm: hosted,
     isMessage: isMessage as MessageTest,
-    parameters,
+    parameters: filled,
   } as Checked["options"];
   const own = { self: id, processes: ids, parameters: filled };
   try {
@@ -189,13 +187,11 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   // The warnings come after that check. Otherwise they would give advice on a parameter that is only misspelt.
   const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
   for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));
-  // Released wrappers of the default algorithm give no test, and do not expect further calls of their `step`.
-  const isTried = given.isMessage === undefined && !isStandard;
+  const agreesOnVoters = given.algorithm === undefined;
+  const isTried = given.isMessage === undefined && !agreesOnVoters;
   // A malformed parameter has its warning, and is no fault of the test.
   if (isTried) checkMessageTest(hosted, options.isMessage, ignored.length === 0 ? filled : hosted.parameters);
-  const mostMs = Math.floor(
-    mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
-  );
+  const mostMs = Math.floor(mostWaitMs / restTicks(hosted.protocol, own));
   check(tickMs > 0, `tickMs is ${tickMs}\nGive a number of milliseconds above 0.`);
   check(tickMs <= mostMs, `tickMs is ${tickMs}\nGive at most ${mostMs}: no timer runs for more than 24 days.`);
   const graceMistake = findGraceMistake(given.graceMs);
@@ -206,7 +202,7 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
     `firstEpoch is ${firstEpoch}\nGive a whole number of at least 0.`,
   );
   check(cluster !== "" && cluster.length <= 100, "cluster is empty, or longer than 100 characters");
-  return { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters: given.algorithm === undefined };
+  return { options, id, cluster, ids, names, tickMs, queueMost, statedParameters, agreesOnVoters };
 }
 
 /** A wrong import can make `algorithm` undefined, which also chooses the default. Only `isMessage` then hints at it. */

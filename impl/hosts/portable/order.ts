@@ -1,8 +1,7 @@
 /**
  * Many algorithms give a process its part by its place in the list: the first one grants the lease, or leads the first
  * view. So all processes must list them in the same order. Numbers always are: the keys of an object that are small
- * whole numbers come in ascending order. Names come as they were written, and are not sorted here, since that would
- * change the parts in a cluster that is upgraded.
+ * whole numbers come in ascending order. Names come as they were written, so that the user chooses the parts.
  */
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";

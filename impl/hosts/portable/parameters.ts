@@ -1,4 +1,4 @@
-/** The parameters of the default algorithm as a program gives them: only those that differ, and with names. */
+/** The parameters as a program gives them: only those that differ, and with names. */
 import type { ProductionParameters } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "./error.ts";
@@ -22,6 +22,12 @@ export function completeParameters(given: unknown, defaults: unknown): unknown {
   if (!isRecord(given)) refuse("parameters is no object\nGive those that differ, such as { leaderLease: true }.");
   const present = Object.entries(given).filter(([, value]) => value !== undefined);
   return { ...Object(defaults), ...Object.fromEntries(present) };
+}
+
+/** The given parameters, and each switch that is on by default. Processes compare these, so no switch is left to a guess. */
+export function stateSwitches(given: unknown, filled: unknown): unknown {
+  if (!isRecord(given) || !isRecord(filled)) return given;
+  return { ...given, ...Object.fromEntries(Object.entries(filled).filter(([, value]) => value === true)) };
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -168,7 +168,7 @@ describe("a program that replaces another", () => {
   });
 });
 
-test("A load that always gives the text from the start, as earlier releases allowed, loses no votes", async () => {
+test("A load that always gives the text from the start loses no votes", async () => {
   const { model: algorithm, isMessage } = registry["raft"]!;
   const [disk, alone] = [createMemoryStorage(), { processes: ["a"], algorithm, isMessage }];
   const first = await start("a", { ...alone, storage: disk });
@@ -190,17 +190,11 @@ test("A first load that takes 27 seconds works, with a warning", async () => {
   expect([epochs.length, errors, listCodes(warnings)]).toEqual([1, [], ["disk-unreadable"]]);
 });
 
-test("A load that works only once causes one warning, and loses no votes", async () => {
+test("A load that fails the second time ends the process, which could otherwise miss a vote", async () => {
   const load = vi.fn<() => Promise<null>>().mockRejectedValue(new Error("read twice")).mockResolvedValueOnce(null);
   const elector = await start("a", { processes: ["a"], storage: { load, save() {} } });
   await advance(3_000);
-  elector.resign();
-  await advance(6_000);
-  expect(epochs).toEqual([epochs[0], epochs[0]! + 1]);
-  expect([listCodes(errors).filter((code) => code !== "no-leader"), listCodes(warnings)]).toEqual([
-    [],
-    ["disk-unreadable"],
-  ]);
+  expect([epochs, elector.isLive, listCodes(errors)]).toEqual([[], false, ["disk-unreadable"]]);
 });
 
 test("A load that has worked twice and then fails stops the process, which may have missed votes", async () => {

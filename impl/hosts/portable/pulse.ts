@@ -70,7 +70,7 @@ export function beatOf(content: unknown): Beat | null {
 export interface News {
   /** Whether it has a reign. */
   readonly reigns: boolean;
-  /** Whether its `mayLead` is false. It is sent as the highest epoch 1, which Raft ignores in all releases. */
+  /** Whether its `mayLead` is false. It is sent as the highest epoch 1, which Raft ignores. */
   readonly abstains: boolean;
   /** See `highest epoch` in `HostNeed`, and `Skips`; 0 if the algorithm does not need it. */
   readonly highestEpoch: number;

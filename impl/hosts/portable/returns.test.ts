@@ -98,7 +98,7 @@ test("A firstEpoch that was ignored at the first start is ignored at a restart",
   expect(restarted.leaderName).toBe(leader);
 });
 
-test("A firstEpoch that is given later raises the stored epochs, as in version 0.1.0-e04b141", async () => {
+test("A firstEpoch that is given later raises the stored epochs", async () => {
   await startAll("omni-paxos");
   for (const { kill } of [...open.values()]) kill();
   await advance(3_000);

@@ -1,6 +1,7 @@
 /** Restarts that change the settings of a running election, on a virtual clock. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
+import { epochAt } from "../first-epoch.ts";
 import { Wire } from "../test/algorithms/wire.ts";
 import { Bus, createMemoryStorage, seedRandom } from "../test/bus.ts";
 import { createElector, type DefaultPortableOptions, type Elector, type HostError, type Storage } from "./index.ts";
@@ -11,10 +12,6 @@ const five = [1, 2, 3, 4, 5];
 const paxos = { algorithm: registry["paxos"]!.model, isMessage: registry["paxos"]!.isMessage };
 /** The default algorithm, with the fixed list of any other. */
 const fixed = { algorithm: standard };
-const memberships = [
-  ["agreed voters", {}],
-  ["a fixed list", fixed],
-] as const;
 /** The options of all starts in a test. */
 let common: object;
 let bus: Bus | Wire;
@@ -94,33 +91,25 @@ test.each([
   expectOrderlyLeaders();
 });
 
-test.each(memberships)(
-  "A change of the voters waits across a restart, and can be undone: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await start(three, three);
-    await start([1], three, withLearners(2, 3));
-    await start([1], three, withLearners(2, 3));
-    await start([1], three);
-    expectOrderlyLeaders();
-    expect(open.get(1)!.isReady).toBe(true);
-  },
-);
+test("A change of the voters waits across a restart, and can be undone", { tags: ["long", "gate"] }, async () => {
+  await start(three, three);
+  await start([1], three, withLearners(2, 3));
+  await start([1], three, withLearners(2, 3));
+  await start([1], three);
+  expectOrderlyLeaders();
+  expect(open.get(1)!.isReady).toBe(true);
+});
 
-test.each(memberships)(
-  "Learners do not count as a majority of the old list, and a removed voter is not awaited: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await start(three, three, withLearners(2, 3));
-    await start([2, 3, 4], [1, 2, 3, 4]);
-    expect(listLeaders()).toEqual([1]);
-    await stop(1, 4);
-    await start([2, 3], [2, 3]);
-    expectOrderlyLeaders();
-  },
-);
+test("Learners do not count as a majority of the old list, and a removed voter is not awaited", {
+  tags: ["long", "gate"],
+}, async () => {
+  await start(three, three, withLearners(2, 3));
+  await start([2, 3, 4], [1, 2, 3, 4]);
+  expect(listLeaders()).toEqual([1]);
+  await stop(1, 4);
+  await start([2, 3], [2, 3]);
+  expectOrderlyLeaders();
+});
 
 test("One process of Paxos leads at a time while its quorums change", async () => {
   await start(three, three, paxos);
@@ -166,47 +155,36 @@ async function missElections(): Promise<void> {
   await stop(...five);
 }
 
-test.each(memberships)(
-  "With firstEpoch, a shorter list waits for a process that knows the latest epoch: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await missElections();
-    await start([1, 2], three, { firstEpoch: 0 }, 6_000);
-    await start([3], three, { firstEpoch: 0 }, 6_000);
-    expectOrderlyLeaders();
-  },
-);
+test("With firstEpoch, a shorter list waits for a process that knows the latest epoch", {
+  tags: ["long", "gate"],
+}, async () => {
+  await missElections();
+  await start([1, 2], three, { firstEpoch: 0 }, 6_000);
+  await start([3], three, { firstEpoch: 0 }, 6_000);
+  expectOrderlyLeaders();
+});
 
-test.each(memberships)(
-  "A shorter list also waits if firstEpoch is above the stored epochs, since others may have passed it: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await missElections();
-    await start([3, 4, 5], five, { firstEpoch: 100 });
-    await stop(...five);
-    await start([1, 2], three, { firstEpoch: 100 }, 6_000);
-    expect(listLeaders()).toEqual([]);
-    await start([3], three, { firstEpoch: 100 }, 6_000);
-    expectOrderlyLeaders();
-    expect(warnings).toEqual([]);
-  },
-);
+test("A shorter list also waits if firstEpoch is above the stored epochs, since others may have passed it", {
+  tags: ["long", "gate"],
+}, async () => {
+  await missElections();
+  await start([3, 4, 5], five, { firstEpoch: 100 });
+  await stop(...five);
+  await start([1, 2], three, { firstEpoch: 100 }, 6_000);
+  expect(listLeaders()).toEqual([]);
+  await start([3], three, { firstEpoch: 100 }, 6_000);
+  expectOrderlyLeaders();
+  expect(warnings).toEqual([]);
+});
 
-test.each(memberships)(
-  "With a raised firstEpoch, epochs rise after the removal of a majority, which the host cannot know: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await missElections();
-    await start([1, 2], [1, 2], { firstEpoch: 100 }, 6_000);
-    expectOrderlyLeaders();
-    // With agreed voters, only the new leader warns.
-    const first = options === fixed ? "epochs may repeat" : "stayed silent";
-    expect(warnings).toEqual([expect.stringContaining(first), expect.stringContaining("epochs may repeat")]);
-  },
-);
+test("With a raised firstEpoch, epochs rise after the removal of a majority, which the host cannot know", {
+  tags: ["long", "gate"],
+}, async () => {
+  await missElections();
+  await start([1, 2], [1, 2], { firstEpoch: 100 }, 6_000);
+  expectOrderlyLeaders();
+  expect(warnings).toEqual([expect.stringContaining("stayed silent"), expect.stringContaining("epochs may repeat")]);
+});
 
 test("With firstEpoch, the removal of a majority gives a warning", { tags: ["long", "gate"] }, async () => {
   await missElections();
@@ -230,20 +208,35 @@ test("A leader with a longer tick overlaps with its successor for up to 3 of its
   expect(warnings).toContainEqual(expect.stringContaining("process 1 has a tick of 600 ms, and process 2 of 250 ms"));
 });
 
-test("With a fixed list, a process that has missed a change of the list says for whom it waits", {
-  tags: ["long", "gate"],
-}, async () => {
+test.each([
+  ["a shorter list", [1, 2], {}],
+  ["other voters", three, withLearners(1)],
+])("After a stop of all, a fixed list starts in a later epoch with %s", async (_, list, change) => {
   common = fixed;
-  await start(three, three);
-  await stop(3);
-  await start([1, 2, 4, 5], five);
-  await stop(1, 2);
-  await start([3], five, {}, 8_000);
-  expect(listLeaders()).toEqual([]);
-  expect(errors).toContainEqual(expect.stringContaining("the earlier ones\nStart process 1, 2 with the same"));
-  await start([1], five);
-  expect(open.get(3)!.isReady).toBe(true);
+  await missElections();
+  await start(list, list, change, 6_000);
   expectOrderlyLeaders();
+  expect([errors.filter((text) => !text.includes("no leader")), warnings]).toEqual([[], []]);
+});
+
+test("A changed fixed list refuses a firstEpoch that was not raised, and keeps the file for the next start", async () => {
+  common = fixed;
+  await missElections();
+  await start([1, 2], [1, 2], { firstEpoch: 0 });
+  expect([listLeaders(), open.get(1)!.isLive]).toEqual([[], false]);
+  expect(errors).toContainEqual(expect.stringContaining("has changed, and firstEpoch is 0"));
+  await start([1, 2], [1, 2], { firstEpoch: 100 });
+  expectOrderlyLeaders();
+  expect(epochs.at(-1)).toBe(101);
+});
+
+test("A crash while a process waits for the others does not hide the change of its list", async () => {
+  const stoller = pickAlgorithm("stoller");
+  await start(three, three, { ...stoller, firstEpoch: 0 });
+  await stop(...three);
+  await start([1], [1, 2], stoller, 100);
+  await start([1], [1, 2], stoller, 10_000);
+  expect(open.get(1)!.reign!.epoch).toBeGreaterThanOrEqual(epochAt(Date.UTC(2026, 0, 1)));
 });
 
 test("With a fixed list, the first start of a process deposes the leader, and a restart does not", async () => {
@@ -257,15 +250,16 @@ test("With a fixed list, the first start of a process deposes the leader, and a 
   expectOrderlyLeaders();
 });
 
-test("With a fixed list, the first process with new parameters is ready only after the second, and says not to wait", async () => {
+test("With a fixed list, processes with new parameters stay out until the last one has them", async () => {
   common = fixed;
   const changed = { parameters: { priority: { 1: 1 } } };
   await start(three, three);
-  await start([1], three, changed);
-  expect(open.get(1)!.isReady).toBe(false);
-  expect(errors).toContainEqual(expect.stringContaining("same parameters. Do not wait for isReady"));
-  for (const id of [2, 3]) await start([id], three, changed);
+  for (const id of [1, 2]) await start([id], three, changed, 10_000);
+  expect(listLeaders()).toEqual([]);
+  expect(errors).toContainEqual(expect.stringContaining("takes no part while that one runs"));
+  await start([3], three, changed, 10_000);
   expect(three.filter((id) => open.get(id)!.isReady)).toEqual(three);
+  expectOrderlyLeaders();
 });
 
 const listSplits = (): readonly string[] => warnings.filter((text) => text.includes("may each elect a leader"));
@@ -277,7 +271,6 @@ function pickAlgorithm(name: string): object {
 /** A new wire stands for new certificates: the restarted processes reach only each other. */
 test.each([
   ["a new parameter", {}, { parameters: { campaign: true } }],
-  ["a new priority and a fixed list", fixed, { ...fixed, parameters: { priority: { 1: 1, 2: 1, 3: 1 } } }],
   ["new certificates", {}, null],
   ["new certificates and no pre-votes", { parameters: { preVote: false } }, null],
   ["new certificates and zookeeper", pickAlgorithm("zookeeper"), null],
@@ -343,31 +336,19 @@ test("With a fixed list, new processes that elect alone cause a warning, althoug
   expect([mostLeaders, five.filter((id) => open.get(id)!.isReady)]).toEqual([1, five]);
 });
 
-test("With a fixed list, the undo of half a removal causes a warning in both groups", {
-  tags: ["long", "gate"],
-}, async () => {
+test("With a fixed list, a listed process with the old list keeps the others out, and warns", async () => {
   common = fixed;
   await start(five, five);
   await stop(4, 5);
-  await start([1, 2], three);
-  await start([4, 5], five);
-  for (const pair of ["1 has met process 3", "3 has met process 1"])
-    expect(listSplits()).toContainEqual(expect.stringContaining(`${pair}, which has another list`));
-});
-
-test("With a fixed list, other voters cause one warning at each end, and other priorities cause none", async () => {
-  common = fixed;
-  await start(three, three);
-  await start([1], three, { parameters: { priority: { 1: 1 } } });
-  expect(listSplits()).toEqual([]);
-  await start([1], three, withLearners(3));
-  expect(listSplits()).toEqual(Array(4).fill(expect.stringContaining("other voters")));
+  await start([1, 2], three, {}, 10_000);
+  expect(listLeaders()).toEqual([]);
+  expect(listSplits()).toContainEqual(expect.stringContaining("3 has met process 1, which has other members"));
 });
 
 const seeds = [1, 2, 3, 4, 5, 6];
 
 test.each(seeds)(
-  "Random changes that follow the rules of version 0.3.0 are safe, with seed %i",
+  "Random changes of the list and the learners are safe, with seed %i",
   { tags: "long" },
   async (seed) => {
     const random = seedRandom(seed);
@@ -376,11 +357,10 @@ test.each(seeds)(
       const left = [...ids];
       return ids.flatMap(() => left.splice(draw(left.length), 1));
     };
-    const isLease = seed % 3 === 0;
     let list = three;
     let learners: readonly number[] = [];
     const findOptions = (): object => ({
-      ...(isLease ? pickAlgorithm("lease") : withLearners(...learners)),
+      ...withLearners(...learners),
       ...(seed % 2 === 0 ? { firstEpoch: 0 } : {}),
     });
     await start(list, list, findOptions());
@@ -388,11 +368,11 @@ test.each(seeds)(
       const voters = list.filter((id) => !learners.includes(id));
       const free = five.filter((id) => id > list.at(-1)!);
       let added: readonly number[] = [];
-      if (!isLease && draw(3) === 0) learners = shuffle(list).slice(0, draw(list.length));
+      if (draw(3) === 0) learners = shuffle(list).slice(0, draw(list.length));
       else if (free.length > 0 && (voters.length < 3 || draw(3) > 0)) added = free.slice(0, 1 + draw(voters.length));
       else {
         const most = Math.ceil(voters.length / 2) - 1;
-        const removed = shuffle(list.slice(isLease ? 1 : 0)).slice(0, Math.min(most, 1 + draw(2)));
+        const removed = shuffle(list).slice(0, Math.min(most, 1 + draw(2)));
         await stop(...removed);
         for (const id of removed) disks.set(id, createMemoryStorage());
         list = list.filter((id) => !removed.includes(id));
@@ -419,10 +399,11 @@ test.each([false, true])("Bad parameters are refused before the process listens 
 });
 
 test.each(["omni-paxos", "zookeeper"])(
-  "With %s, the last process that gets a longer list becomes ready",
+  "With %s, a process that starts late with a longer list becomes ready",
   { tags: "long" },
   async (name) => {
     await start(three, three, pickAlgorithm(name));
+    await stop(...three);
     await start([4, 5, 1, 2], five, pickAlgorithm(name), 8_000);
     await start([3], five, pickAlgorithm(name), 10_000);
     expect(five.filter((id) => open.get(id)!.isReady)).toEqual(five);
@@ -430,18 +411,15 @@ test.each(["omni-paxos", "zookeeper"])(
   },
 );
 
-test.each(memberships)(
-  "A process without a leader does not ask for the start of removed processes: %s",
-  { tags: ["long", "gate"] },
-  async (_, options) => {
-    common = options;
-    await start(five, five);
-    await stop(...five);
-    await start([1], three, {}, 15_000);
-    const text = "process 2, 3, and so no majority\nKeep the removed processes stopped";
-    expect([...errors, ...warnings]).toContainEqual(expect.stringContaining(text));
-  },
-);
+test("A process without a leader does not ask for the start of removed processes", {
+  tags: ["long", "gate"],
+}, async () => {
+  await start(five, five);
+  await stop(...five);
+  await start([1], three, {}, 15_000);
+  const text = "process 2, 3, and so no majority\nKeep the removed processes stopped";
+  expect([...errors, ...warnings]).toContainEqual(expect.stringContaining(text));
+});
 
 test.each([200, 1_000])(
   "If each process is down for %i ms in a change of the parameters, one leads at a time",

@@ -4,7 +4,7 @@ import { writeSorted } from "../../../spec/values.ts";
 import { beatOf } from "./pulse.ts";
 import { difference, type Terms, termsOf } from "./terms.ts";
 
-const terms: Terms = { members: [1, 2], parameters: { a: 1, b: [2] }, epoch: 3, beatMs: 250 };
+const terms: Terms = { members: [1, 2], parameters: { a: 1, b: [2] }, epoch: 3, beatMs: 250, tickMs: 250 };
 
 describe("terms", () => {
   test("are decoded correctly from a frame", () => {
@@ -19,6 +19,8 @@ describe("terms", () => {
     { ...terms, members: ["1"] },
     { ...terms, epoch: 0.5 },
     { ...terms, epoch: undefined },
+    { ...terms, tickMs: undefined },
+    { ...terms, tickMs: 0 },
     { ...terms, beatMs: 0 },
     { ...terms, beatMs: "250" },
   ])("are none where something is wrong: %j", (content) => {

@@ -1,7 +1,7 @@
 /** The terms: the part of the configuration that must be the same in all processes of an election. */
 import { writeSorted } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { compareOrders } from "../one-order.ts";
+import { isSameOrder } from "../one-order.ts";
 import { type Introduction, isIntroduction } from "../voters/introduction.ts";
 
 /** The terms that two processes exchange before any messages. */
@@ -14,12 +14,10 @@ export interface Terms {
   readonly epoch: number | null;
   /** How often the sender sends a sign of life, in milliseconds: at least 1. */
   readonly beatMs: number;
-  /** The length of the sender's tick in milliseconds. Releases before 0.1.0-e04b141 do not send it. */
-  readonly tickMs?: number;
+  /** The length of the sender's tick in milliseconds. */
+  readonly tickMs: number;
   /** The processes as the sender has listed them, if that matters: see `order.ts`. */
   readonly order?: readonly ProcessId[];
-  /** The shorter list to which the sender changes once enough others can follow: see `Shrink`. */
-  readonly next?: readonly ProcessId[];
   /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
   /** Tells two programs apart that have the same number and the same incarnation. */
@@ -28,6 +26,9 @@ export interface Terms {
   readonly introduction?: Introduction;
 }
 
+/** The part of the terms that the membership decides. */
+export type MembershipTerms = Omit<Terms, "beatMs" | "tickMs">;
+
 /** The values that must be the same in all processes. */
 type Setup = Pick<Terms, "members" | "parameters" | "order">;
 
@@ -35,18 +36,18 @@ type Setup = Pick<Terms, "members" | "parameters" | "order">;
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
   const given = content as Partial<Record<keyof Terms, unknown>>;
-  const { members, parameters = null, epoch, beatMs, tickMs, order, next, highestEpoch, token, introduction } = given;
+  const { members, parameters = null, epoch, beatMs, tickMs, order, highestEpoch, token, introduction } = given;
   if (introduction !== undefined && !isIntroduction(introduction)) return null;
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
-  if (!isList(members) || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
+  const isTick = typeof tickMs === "number" && tickMs > 0;
+  if (!isList(members) || !isBeat || !isTick || !(epoch === null || Number.isSafeInteger(epoch))) return null;
   return {
     members,
     parameters,
     epoch: epoch as number | null,
     beatMs: beatMs as number,
-    ...(typeof tickMs === "number" && tickMs > 0 ? { tickMs } : {}),
+    tickMs,
     ...(isList(order) ? { order } : {}),
-    ...(isList(next) ? { next } : {}),
     ...(Number.isSafeInteger(highestEpoch) ? { highestEpoch: highestEpoch as number } : {}),
     ...(typeof token === "string" ? { token } : {}),
     ...(introduction && { introduction }),
@@ -61,5 +62,6 @@ function isList(value: unknown): value is readonly ProcessId[] {
 export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | "other order" | null {
   if (writeSorted(ours.parameters) !== writeSorted(theirs.parameters)) return "other parameters";
   if (writeSorted(ours.members) !== writeSorted(theirs.members)) return "other members";
-  return compareOrders(ours.order, theirs.order) === "other" ? "other order" : null;
+  if (ours.order === undefined || theirs.order === undefined) return null;
+  return isSameOrder(ours.order, theirs.order) ? null : "other order";
 }

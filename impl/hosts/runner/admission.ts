@@ -10,6 +10,7 @@
  * | any other start | once a majority has its list, or after a short wait in which nobody shows another list |
  * | it knows a process with another list | only while a majority has its list |
  * | it has left the election for that reason, and restarts with the same list | once a majority has its list |
+ * | it knows a process that sends no list | never, since that process would not leave the election in turn |
  *
  * The first wait is short because many algorithms elect without a majority, and a network need not link all processes.
  * So the guard cannot see two groups that do not reach each other.
@@ -22,13 +23,13 @@
  * states no needs, or needs every message. The first may not read the order at all. The second would never elect after
  * an ignored message, and our rings of that kind can elect if each process only has the right neighbours.
  *
- * For example, three runners of 0.5.0 have `[self, ...peers]`, and are upgraded one by one. Runner 1 takes part, since
- * the others send no list. Runner 2 then sends another list. Neither has a majority, so both wait and warn.
+ * For example, three runners have `[self, ...peers]`. Runner 1 starts alone, and takes part after two ticks. Runner 2
+ * then starts, and sends another list. Neither has a majority, so both wait and warn.
  */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "../error.ts";
 import { reliesOnTime } from "../needs.ts";
-import { Agreement, compareOrders, describeOtherOrder, type Likeness, needsOneOrder } from "../one-order.ts";
+import { Agreement, describeOtherOrder, isSameOrder, needsOneOrder } from "../one-order.ts";
 import { warn } from "../warnings.ts";
 import type { Stored } from "./disk.ts";
 import type { Letter } from "./letters.ts";
@@ -50,6 +51,8 @@ export class Admission {
   readonly #agreement: Agreement;
   /** The latest incarnation of each process from which a letter has come. */
   readonly #met: Map<ProcessId, number> = new Map();
+  /** The processes that send no list, although this one enforces its own. */
+  readonly #listless: Set<ProcessId> = new Set();
   /** The last warning for each process and code. */
   readonly #warned: Map<string, string> = new Map();
   /** The list with which this process took part last. */
@@ -85,13 +88,19 @@ export class Admission {
     return this.#agreement.missing;
   }
 
+  /** While a process sends no list, the others must not count this one towards their majority. */
+  get mayGreet(): boolean {
+    return this.#listless.size === 0;
+  }
+
   /** @param waitedTicks - how long the present wait has lasted */
   mayTakePart(waitedTicks = 0): boolean {
     if (!this.#isEnforced) return true;
+    if (this.#listless.size > 0) return false;
     const { isDisputed, isReached, missing } = this.#agreement;
     const hasWaitedEnough = waitedTicks >= shortWaitTicks && !this.#wasExcluded;
     if (!isDisputed && (this.#isAdmitted || this.#reliesOnFirst || hasWaitedEnough)) return true;
-    const hasChanged = this.#compare(this.#former) === "other";
+    const hasChanged = !this.#isOwnList(this.#former);
     const awaitsFormer = hasChanged && missing.some((process) => this.#former?.includes(process));
     return isReached && !awaitsFormer;
   }
@@ -105,7 +114,7 @@ export class Admission {
   /** Takes over what the last start has stored. */
   restore(stored: Stored | null): void {
     this.#former = stored?.order;
-    if (this.#compare(stored?.order) !== "same") return;
+    if (!this.#isOwnList(stored?.order)) return;
     this.#wasExcluded = stored?.isWaiting === true;
     this.#isAdmitted = !this.#wasExcluded;
   }
@@ -137,21 +146,33 @@ export class Admission {
     // This process may have had another list before its restart. The letter is too old for the algorithm anyway.
     if (shown === "same" && toIncarnation !== own) return false;
     const order = shown === "same" ? this.terms.order : shown;
-    const likeness = this.#compare(order);
-    const isAccepted = likeness !== "other" || !this.#isEnforced;
+    const isSame = this.#isOwnList(order);
+    const isAccepted = isSame || !this.#isEnforced;
     // A late letter from before a restart says nothing about the present settings of its sender.
     if (incarnation < (this.#met.get(from) ?? incarnation)) return isAccepted;
     this.#met.set(from, incarnation);
-    this.#agreement.hear(from, likeness);
-    if (likeness === "other") this.#warnOfOrder(from, order!);
+    this.#agreement.hear(from, isSame);
+    this.#listless.delete(from);
+    if (order === undefined && this.#isEnforced) this.#refuseListless(from);
+    if (order !== undefined && this.terms.order !== undefined && !isSame) this.#warnOfOrder(from, order);
     if (tickMs !== undefined) this.#compareTicks(from, tickMs);
     return isAccepted;
   }
 
   /** Compares the part of a list that the protocol reads. */
-  #compare(theirs: Stored["order"]): Likeness {
+  #isOwnList(theirs: Stored["order"]): boolean {
+    const { order } = this.terms;
+    if (order === undefined || theirs === undefined) return false;
     const length = this.#reliesOnFirst ? 1 : undefined;
-    return compareOrders(this.terms.order?.slice(0, length), theirs?.slice(0, length));
+    return isSameOrder(order.slice(0, length), theirs.slice(0, length));
+  }
+
+  #refuseListless(other: ProcessId): void {
+    const what = `process ${this.#settings.cluster.self} takes no part, since process ${other} does not show its list`;
+    const remedy =
+      "Stop all processes, and then start them with the same version of the package and the same protocol.";
+    this.#listless.add(other);
+    this.#warnOnce(other, new HostError("version", `${what}\n${remedy}`));
   }
 
   #warnOfOrder(other: ProcessId, theirs: readonly ProcessId[]): void {
@@ -161,7 +182,6 @@ export class Admission {
     this.#warnOnce(other, describeOtherOrder(...lists, this.#isEnforced ? undefined : risk));
   }
 
-  /** Runners with different ticks have always worked together, so this is only a warning. */
   #compareTicks(other: ProcessId, theirs: number): void {
     const { cluster, protocol, tickMs } = this.#settings;
     if (theirs === tickMs) return;

@@ -11,7 +11,7 @@ export interface Stored {
   readonly incarnation: number;
   /** Absent if the process has only waited so far. */
   readonly durable?: unknown;
-  /** The list with which the process took part last, if its protocol needs one order. 0.5.0 stores none. */
+  /** The list with which the process took part last, if its protocol needs one order. */
   readonly order?: readonly ProcessId[];
   /** Present if the process has to meet a majority before it takes part again. */
   readonly isWaiting?: true;

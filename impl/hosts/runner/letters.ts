@@ -13,11 +13,11 @@ export interface Letter {
   /** The latest incarnation of the receiver that the sender knows; `null` if it knows none. */
   readonly toIncarnation: number | null;
   /**
-   * The list of the sender, if its protocol needs one order. 0.5.0 neither sends nor reads it. `"same"` stands for the
-   * list that the receiver has shown in `toIncarnation`.
+   * The list of the sender, if its protocol needs one order. `"same"` stands for the list that the receiver has shown
+   * in `toIncarnation`.
    */
   readonly order?: readonly ProcessId[] | "same";
-  /** The tick of the sender, if its protocol relies on time. 0.5.0 neither sends nor reads it. */
+  /** The tick of the sender, if its protocol relies on time. */
   readonly tickMs?: number;
   readonly message?: unknown;
 }

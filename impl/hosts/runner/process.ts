@@ -167,7 +167,7 @@ export class RunningProcess {
 
   /** Tells another process the incarnation of this one. Until it knows that, this one refuses its messages. */
   #greet(to: ProcessId): void {
-    if (this.#isStopped) return;
+    if (this.#isStopped || !this.#admission.mayGreet) return;
     const known = this.#runner === null ? this.#admission.met.get(to) : this.#runner.hosted?.known[to];
     const toIncarnation = known ?? null;
     this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms });

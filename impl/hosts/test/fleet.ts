@@ -9,6 +9,7 @@ import {
 } from "../portable/index.ts";
 import { Wire } from "./algorithms/wire.ts";
 import { createMemoryStorage, seedRandom } from "./bus.ts";
+import { type Rewrite, rewriteFrames } from "./other-version.ts";
 
 export const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
@@ -31,6 +32,8 @@ export class Fleet {
   works = 0;
   /** Whether a new call arrives. A connection that stands is not affected. */
   canCall: (from: number, to: number) => boolean = () => true;
+  /** What a process does to its frames, from its next start on. */
+  readonly rewrites: Map<number, Rewrite> = new Map();
   readonly #wire = new Wire();
 
   constructor(seed = 1) {
@@ -53,14 +56,16 @@ export class Fleet {
 
   /** The voters in the file of a process. */
   votersOf(id: number): readonly number[] {
-    return JSON.parse(this.disks.get(id)!.text!.split("\n")[0]!).voting.voters;
+    const { agreed, voting } = JSON.parse(this.disks.get(id)!.text!.split("\n")[0]!);
+    return (agreed === undefined ? voting : agreed.durable.roster)?.voters ?? [];
   }
 
   /** Starts these processes together. Those that run are stopped first. */
   async start(ids: readonly number[], processes: readonly number[], more: object = {}): Promise<void> {
     await this.stop(...ids);
     for (const id of ids) {
-      const wired = this.#wire.connect();
+      const rewrite = this.rewrites.get(id);
+      const wired = rewrite ? rewriteFrames(this.#wire.connect(), rewrite) : this.#wire.connect();
       const elector = await createElector({
         id,
         processes,

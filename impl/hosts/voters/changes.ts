@@ -24,8 +24,6 @@ export function writeRoster(cluster: Cluster<Voters>, state: VotersState, voters
 
 /** One voter more or one less, so that old and new majorities overlap; `null` if there is nothing to change now. */
 function planVoters(cluster: Cluster<Voters>, peers: readonly Peer[], roster: Roster): readonly ProcessId[] | null {
-  // Such a process would go on counting by its list.
-  if (peers.some(({ isFixed }) => isFixed)) return null;
   const added = findNewcomer(cluster, peers, roster);
   if (added !== undefined) return unite(roster.voters, [added]);
   const removed = findLeaver(cluster, peers, roster);

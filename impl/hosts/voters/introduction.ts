@@ -39,3 +39,9 @@ export function haveOtherAddresses(a: readonly Contact[], b: readonly Contact[],
   const shared = b.filter(([name]) => name !== called && addresses.has(name));
   return shared.length > 0 && shared.every(([name, address]) => addresses.get(name) !== address);
 }
+
+/** The parameters that all processes must share. The others only say what each process wishes. */
+export function pickSharedParameters(parameters: unknown): object {
+  const { priority: _priority, learners: _learners, witnesses: _witnesses, ...shared } = Object(parameters);
+  return shared;
+}

@@ -106,9 +106,3 @@ test.each([
 test("The epochs of a stranger are skipped, unless they are ahead of the clock", () => {
   expect([meet({}).forgotten, meet({ term: 101 }).forgotten]).toEqual([66, 0]);
 });
-
-test("The request in the logs of version 0.4.0 only skips epochs", () => {
-  const state = agreedVoters.init(cluster);
-  const step = agreedVoters.step(cluster, state, { type: "request", request: { type: "rival", epoch: 66 } });
-  expect(step).toEqual([{ ...state, forgotten: 66, floor: 66 }]);
-});

@@ -45,6 +45,11 @@ export function fixRoster(voters: readonly ProcessId[], version = 0): Roster {
   return { identity: null, voters, term: 0, version };
 }
 
+/** The processes of a roster, and the learners of this process. */
+export function listMembers(cluster: Cluster<Voters>, roster: Roster | null): readonly ProcessId[] {
+  return unite(roster?.voters ?? wishOf(cluster), cluster.parameters.raft.learners);
+}
+
 /** Whether the voters are those that a process wishes. */
 export function isSettled(cluster: Cluster<Voters>, { roster }: VotersState): boolean {
   return roster !== null && isSameList(roster.voters, wishOf(cluster));

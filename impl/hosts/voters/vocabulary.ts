@@ -27,8 +27,6 @@ export interface Report {
   readonly wish: readonly ProcessId[];
   /** The next election should have a term above this. */
   readonly floor: number;
-  /** Present if the sender counts votes by a fixed list, as version 0.3.0 does. The host writes the report for it. */
-  readonly isFixed?: true;
 }
 
 /** A message before it gets its report. A `Hello` only asks for the report of the receiver. */
@@ -42,7 +40,6 @@ export interface Peer {
   readonly wish: readonly ProcessId[];
   /** Whether it had stored the roster of this process. */
   readonly hasRoster: boolean;
-  readonly isFixed: boolean;
   /** Present if its connection has ended since. What it has stored still counts, but a leader cannot rely on it. */
   readonly isGone?: true;
 }
@@ -115,7 +112,7 @@ export type HostRequest =
     }
   | { readonly type: "disconnected"; readonly process: ProcessId }
   | {
-      /** A process that sends no reports counts the votes of these. */
+      /** A listed process that the host has refused counts the votes of these. */
       readonly type: "fixedVoters";
       readonly voters: readonly ProcessId[];
     }
@@ -128,11 +125,6 @@ export type HostRequest =
       /** The calls to and from a process have met no stranger for a while. */
       readonly type: "strangerGone";
       readonly process: ProcessId;
-    }
-  | {
-      /** Another cluster may reach this epoch. Logs of version 0.4.0 have this in place of `stranger`. */
-      readonly type: "rival";
-      readonly epoch: number;
     }
   | { readonly type: "clock"; readonly epoch: number }
   | { readonly type: "permit"; readonly mayLead: boolean };

@@ -33,7 +33,6 @@ test("A voter stays with its candidate until its pledge ends, or a leader hands 
 test.each([
   ["an older roster", { roster: { ...roster, version: 0 } }],
   ["no roster", { roster: null }],
-  ["another fixed list", { wish: [1, 2], isFixed: true }],
 ])("A candidate with %s gets no vote, and raises no term", (_, theirs) => {
   expect(askForVote(voter, 2, 5, { report: { ...report, ...theirs } }).core).toEqual(voter.core);
 });

@@ -24,7 +24,7 @@ import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { findNewcomer, reviseRoster, writeRoster } from "./changes.ts";
 import { type Draft, listKnown, stepCore, withdraw } from "./core.ts";
 import { findLastResort, findPurpose } from "./purposes.ts";
-import { forgetRival, noteStranger, skipEpochs, yieldsToRival } from "./rivals.ts";
+import { forgetRival, noteStranger, yieldsToRival } from "./rivals.ts";
 import { fixRoster, isNewer, isSameList, isSettled, unite, wishOf } from "./roster.ts";
 import type { Meeting, Report, Voters, VotersDurable, VotersMessage, VotersState } from "./vocabulary.ts";
 
@@ -62,15 +62,19 @@ function init(cluster: Cluster<Voters>, durable?: VotersDurable): VotersState {
   });
 }
 
-/** Takes a step, and adds the report of this process to each message. */
 function step(cluster: Cluster<Voters>, before: VotersState, event: Event<Voters>): Step<Voters> {
-  const [state, ...effects] = match<Event<Voters>, Draft>(event)
+  const draft = match<Event<Voters>, Draft>(event)
     .with({ type: "receive" }, ({ from, message }) => receive(cluster, before, from, message))
     .with({ type: "request" }, ({ request }) => serve(cluster, before, request))
     .with({ type: "timeout", timer: "election" }, () => missLeader(cluster, before))
     .with({ type: "timeout", timer: "heartbeat" }, () => beat(cluster, before))
     .with({ type: "timeout", timer: "pledge" }, () => [{ ...before, isPledged: false }])
     .otherwise((other) => stepCore(cluster, before, other as Event<RaftProduction>));
+  return finishStep(cluster, draft);
+}
+
+/** Tidies the state, and adds the report of this process to each message. */
+export function finishStep(cluster: Cluster<Voters>, [state, ...effects]: Draft): Step<Voters> {
   const report = { roster: state.roster, wish: wishOf(cluster), floor: state.floor };
   return [
     tidy(state),
@@ -92,7 +96,6 @@ function serve(cluster: Cluster<Voters>, state: VotersState, request: Voters["Re
     .with({ type: "clock" }, ({ epoch }) => [{ ...state, clock: epoch }])
     .with({ type: "stranger" }, ({ meeting }) => meetStranger(cluster, state, meeting))
     .with({ type: "strangerGone" }, ({ process }) => [forgetRival(state, process)])
-    .with({ type: "rival" }, ({ epoch }) => [skipEpochs(state, epoch)])
     .with({ type: "permit" }, ({ mayLead }) => [{ ...state, mayLead }])
     .with({ type: "campaign" }, (campaign) => standIfAble(cluster, state, { type: "request", request: campaign }))
     .otherwise((other) => stepCore(cluster, state, { type: "request", request: other }));
@@ -142,8 +145,7 @@ function standIfAble(cluster: Cluster<Voters>, state: VotersState, event: Event<
 
 /** A process reads the report of a message before the message itself. */
 function receive(cluster: Cluster<Voters>, before: VotersState, from: ProcessId, message: VotersMessage): Draft {
-  const { roster, floor, wish, isFixed } = message.report;
-  if (isFixed && !isSameList(wish, before.roster?.voters ?? wish)) return [before];
+  const { roster, floor } = message.report;
   // Processes that talk to each other end with the same roster.
   const heard = forgetRival({ ...before, floor: Math.max(before.floor, floor) }, from);
   const [informed, ...first] = adopt(cluster, heard, roster);
@@ -165,8 +167,8 @@ function notePeer(cluster: Cluster<Voters>, state: VotersState, from: ProcessId,
   if (message.type === "AppendEntries" && message.term >= core.term) return { ...state, peers: [], waits: 0 };
   const isAcknowledgement = message.type === "AppendEntriesResponse" && message.term === core.term;
   if (core.role === "leader" ? !isAcknowledgement : isSettled(cluster, state)) return state;
-  const { roster, wish, isFixed = false } = message.report;
-  const peer = { process: from, wish, hasRoster: isAcknowledgement && !isNewer(state.roster, roster), isFixed };
+  const { roster, wish } = message.report;
+  const peer = { process: from, wish, hasRoster: isAcknowledgement && !isNewer(state.roster, roster) };
   const others = state.peers.filter(({ process }) => process !== from);
   return { ...state, peers: [...others, peer].sort((a, b) => a.process - b.process) };
 }
@@ -181,11 +183,6 @@ function answer(cluster: Cluster<Voters>, state: VotersState, from: ProcessId, r
   if (message.type === "TimeoutNow") return standIfAble(cluster, state, event);
   if (message.type !== "RequestVote" && message.type !== "RequestPreVote") return stepCore(cluster, state, event);
   if (!hasSameElectors(cluster, state, report)) return onlyReport;
-  if (report.isFixed && message.term < state.forgotten && !hearsLeader(state)) {
-    // Such a candidate reads no floor. It learns of a later term only from a rejection.
-    const [skipped] = withdraw(cluster, state, state.forgotten);
-    return stepCore(cluster, skipped, event);
-  }
   if (message.type === "RequestPreVote") return stepCore(cluster, state, event);
   if (message.term <= state.forgotten) return onlyReport;
   return vote(cluster, state, from, message);
@@ -205,11 +202,7 @@ function vote(cluster: Cluster<Voters>, state: VotersState, from: ProcessId, mes
 /** Whether a candidate has the roster of this process, or wants to found the same cluster. */
 function hasSameElectors(cluster: Cluster<Voters>, { roster }: VotersState, report: Report): boolean {
   if (roster === null) return isSameList(report.wish, wishOf(cluster));
-  return report.isFixed === true || !isNewer(roster, report.roster);
-}
-
-function hearsLeader({ core }: VotersState): boolean {
-  return core.role === "leader" || (core.role === "follower" && core.heard);
+  return !isNewer(roster, report.roster);
 }
 
 /** Drops what no longer has an effect. */

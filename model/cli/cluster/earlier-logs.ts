@@ -1,8 +1,21 @@
-/** Finds the logs that were written before their algorithm was corrected. */
+/** Reads logs of earlier releases: it translates their first lines, and finds those of an algorithm that was corrected since. */
 import type { Protocol } from "../../../spec/protocol.ts";
 import { type Earlier, listEarlier } from "../../catalogue/earlier/index.ts";
+import { readStoredParameters } from "../../catalogue/earlier/switches.ts";
+import { readLoggedState } from "../../catalogue/earlier/voters.ts";
 import type { Journal, Journals } from "./logs.ts";
 import { replayed } from "./replay-log.ts";
+
+/** The log with its parameters and its resumed state as today's host would write them. */
+export function translateLog(protocol: Protocol, journal: Journal): Journal {
+  const { parameters, voters, resumed } = journal.boot;
+  const boot = {
+    ...journal.boot,
+    parameters: readStoredParameters(protocol, parameters),
+    ...(voters && resumed && { resumed: { ...resumed, state: readLoggedState(resumed.state) } }),
+  };
+  return { ...journal, boot };
+}
 
 /**
  * Marks each log that an earlier version of a built-in protocol follows further than today's. During a rolling upgrade,

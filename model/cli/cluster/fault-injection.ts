@@ -6,7 +6,7 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Cluster } from "./cluster.ts";
 import { settledLeader, until, type Watch } from "./leader-watch.ts";
 import type { Deed, Who } from "./script.ts";
-import { readJournals, type Validation, validated } from "./validate.ts";
+import { journalsOf, readLogs, type Validation, validated } from "./validate.ts";
 
 /** The processes that `who` means at this moment. */
 function meant(who: Who, { ids, leaders, members }: Cluster): readonly ProcessId[] {
@@ -84,5 +84,5 @@ export async function healed(cluster: Cluster, ms: number): Promise<ProcessId | 
 export function validatedFleet(model: Model, cluster: Cluster): Validation {
   const names = readdirSync(cluster.logDirectory).filter((name) => name.endsWith(".ndjson"));
   const logs = names.map((name) => join(cluster.logDirectory, name)).map((path) => ({ path, absolute: path }));
-  return validated(model, readJournals(logs, true));
+  return validated(model, journalsOf(readLogs(logs, true)));
 }

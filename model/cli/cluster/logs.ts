@@ -1,7 +1,7 @@
 /** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
 
 import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
-import { pickSharedParameters } from "../../../impl/hosts/voters/fixed.ts";
+import { pickSharedParameters } from "../../../impl/hosts/voters/introduction.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
@@ -36,12 +36,13 @@ export interface LogPath {
 }
 
 /**
- * Reads the log files of a cluster.
+ * Reads log files, of which there must be at least one.
  *
  * @param mayLackEnd - whether processes may have been killed. The log of one that was killed at once is empty.
- * @throws InputError with a code `log-…` if one cannot be read or is damaged, or if they do not belong together
+ * @throws InputError with a code `log-…` if one cannot be read or is damaged
  */
-export function readJournals(files: readonly LogPath[], mayLackEnd: boolean): Journals {
+export function readLogs(files: readonly LogPath[], mayLackEnd: boolean): readonly Journal[] {
+  if (files.length === 0) throw describeNoLog();
   const remedy = "Name log files, or a directory with logs.";
   const logs = files.map(({ path, absolute }) => {
     const pieces = readPieces({ path, absolute, mostBytes: mostBytes.log, code: "log-unreadable", remedy });
@@ -49,7 +50,12 @@ export function readJournals(files: readonly LogPath[], mayLackEnd: boolean): Jo
   });
   const written = logs.filter(({ log }) => log.problem !== emptyLog);
   const wanted = mayLackEnd && written.length > 0 ? written : logs;
-  return journalsOf(wanted.map(({ path, log }) => checkLog(path, log, mayLackEnd)));
+  return wanted.map(({ path, log }) => checkLog(path, log, mayLackEnd));
+}
+
+function describeNoLog(): InputError {
+  const remedy = "Name the logs of all processes of a cluster, or their directory.";
+  return new InputError("argument-missing", `validate: no log is named\n${remedy}`);
 }
 
 /**
@@ -87,11 +93,7 @@ function checkLog(path: string, { entries, problem }: ReturnType<typeof readLog>
  */
 export function journalsOf(all: readonly Journal[]): Journals {
   const [first] = all;
-  if (first === undefined)
-    throw new InputError(
-      "argument-missing",
-      "validate: no log is named\nName the logs of all processes of a cluster, or their directory.",
-    );
+  if (first === undefined) throw describeNoLog();
   const by = new Map<ProcessId, Journal[]>();
   const related = findRelatedLists(all, first);
   const mayDiffer = hasAgreedVoters(all);

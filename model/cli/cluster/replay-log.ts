@@ -138,7 +138,7 @@ function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Devia
   return { path, line: 1, process: boot.process, why };
 }
 
-/** Whether a process boots from a value that its last boot has written. An upgrade or a downgrade translates that. */
+/** Whether a process boots from a value that its last boot has written. A change between a fixed list and agreed voters translates it. */
 function bootsFrom({ boot }: Journal, { where }: Left, written: unknown): boolean {
   const earlier = where.journal.boot;
   if ((boot.voters === undefined) === (earlier.voters === undefined)) return isSame(boot.durable, written);

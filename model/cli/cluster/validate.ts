@@ -11,7 +11,7 @@ import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
 import { showElection } from "./voter-logs.ts";
 
 export type { ClaimCheck as Judgement } from "./check-claims.ts";
-export { type Journals, journalOf, journalsOf, readJournals } from "./logs.ts";
+export { type Journals, journalOf, journalsOf, readLogs } from "./logs.ts";
 export type { Deviation } from "./replay-log.ts";
 
 /** The results for the logs of a cluster. */

@@ -1,6 +1,6 @@
 /**
  * The logs of processes that agree on their voters. Their steps are repeated with that reducer. The claims are about the
- * election inside, which is also all that a process of an earlier release sees.
+ * election inside.
  */
 import { isSameList, unite, wishOf } from "../../../impl/hosts/voters/roster.ts";
 import type { VotersState } from "../../../impl/hosts/voters/vocabulary.ts";

@@ -11,9 +11,9 @@ import { findForeign } from "../../checker/semantics/foreign.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { quoted } from "../../output/text/shell.ts";
 import { asRun } from "../cluster/as-run.ts";
-import { markEarlierLogs } from "../cluster/earlier-logs.ts";
+import { markEarlierLogs, translateLog } from "../cluster/earlier-logs.ts";
 import { listOf, pickOnePerList } from "../cluster/logs.ts";
-import { ordered, readJournals } from "../cluster/validate.ts";
+import { journalsOf, ordered, readLogs } from "../cluster/validate.ts";
 import { isPath, type Loaded, statusOf } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import type { Context } from "../options/command.ts";
@@ -153,9 +153,9 @@ function isLog(path: string, { directory }: Terminal): boolean {
 /** Logs of real processes, with their steps merged into a possible order. */
 async function logsIn(path: string, context: Context): Promise<GivenToPage> {
   const files = filesIn(path, context.terminal.directory);
-  const journals = readJournals(files, true);
-  const { protocol } = [...journals.values()][0]![0]!.boot;
-  const { name, model } = await subjectOf(protocol, context);
+  const logs = readLogs(files, true);
+  const { name, model } = await subjectOf(logs[0]!.boot.protocol, context);
+  const journals = journalsOf(logs.map((log) => translateLog(model.protocol, log)));
   const lists = pickOnePerList(journals).map((journal) => `[${listOf(journal)}]`);
   if (lists.length > 1) {
     throw new InputError(

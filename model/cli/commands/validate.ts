@@ -13,9 +13,16 @@ import { hanging } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
 import { abridge, counted, printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
-import { markEarlierLogs } from "../cluster/earlier-logs.ts";
+import { markEarlierLogs, translateLog } from "../cluster/earlier-logs.ts";
 import type { Journals, LogPath } from "../cluster/logs.ts";
-import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
+import {
+  type Deviation,
+  type Judgement,
+  journalsOf,
+  readLogs,
+  type Validation,
+  validated,
+} from "../cluster/validate.ts";
 import { statusOf } from "../load/load.ts";
 import { subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
@@ -59,13 +66,14 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const { given, positionals } = parsed("validate", options, Number.POSITIVE_INFINITY, args);
   const { terminal } = context;
   const files = positionals.flatMap((path) => filesIn(path, terminal.directory));
-  const journals = readJournals(files, given.crashed);
-  const { boot, path } = [...journals.values()][0]![0]!;
+  const logs = readLogs(files, given.crashed);
+  const { boot, path } = logs[0]!;
   const { protocol } = boot;
   const { model, isBuiltIn } = await subjectOf(given.model ?? protocol, context).catch((error: unknown) => {
     if (given.model === undefined && error instanceof InputError) error.message = `${path}, line 1: ${error.message}`;
     throw error;
   });
+  const journals = journalsOf(logs.map((log) => translateLog(model.protocol, log)));
   const today = validated(model, journals);
   const marked = isBuiltIn && today.deviation !== null ? markEarlierLogs(model.protocol, journals) : null;
   const validation = marked === null ? today : validated(model, marked.journals);

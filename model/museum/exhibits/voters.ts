@@ -28,8 +28,8 @@ export const votersExhibits: readonly Exhibit[] = [
     },
     bug: [
       [
-        "  if (isFixed && !isSameList(wish, before.roster?.voters ?? wish)) return [before];",
-        "  if (!isSameList(wish, wishOf(cluster))) return [before];",
+        "  const { roster, floor } = message.report;",
+        "  const { roster, floor, wish } = message.report;\n  if (!isSameList(wish, wishOf(cluster))) return [before];",
       ],
     ],
     scenario: calmScenario,

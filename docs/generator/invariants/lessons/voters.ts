@@ -9,7 +9,7 @@ export const voters: Lessons = {
       "has stored the roster": [
         ["reviseRoster", "if (roster.term", "const holders", "const isAgreed", "return isAgreed"],
       ],
-      "gives no vote": [["hasSameElectors", "return report.isFixed"]],
+      "gives no vote": [["hasSameElectors", "return !isNewer"]],
       "without a file": [["answer", "message.term <= state.forgotten"]],
     },
     change: {
@@ -53,7 +53,7 @@ export const voters: Lessons = {
   },
   "at most one leads": {
     lines: {
-      "whatever their lists are": [["voters/receive", "if (isFixed", "const [informed"]],
+      "whatever their lists are": [["voters/receive", "const { roster, floor }", "const [informed"]],
       "founds no cluster": [["findPurpose", "if (roster === null", "return roster.voters"]],
       "stays with its candidate": [["voters/vote", "if (state.isPledged"]],
       "the shorter list": [["mayFound", "const hasRival", "return isMajority"]],

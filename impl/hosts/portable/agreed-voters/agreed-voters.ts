@@ -1,5 +1,4 @@
 /** The membership of the default algorithm. The reducer in `impl/hosts/voters` decides; this connects it to the process. */
-import { isRaftProductionMessage } from "../../../../spec/algorithms/raft-production/messages.ts";
 import type { RaftProduction } from "../../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks, Vocabulary } from "../../../../spec/vocabulary.ts";
@@ -9,10 +8,9 @@ import { epochAt } from "../../first-epoch.ts";
 import { type Paced, pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
 import type { Surroundings } from "../../runner.ts";
-import { fromFixedMessage, toFixedMessage } from "../../voters/fixed.ts";
 import { isVotersMessage } from "../../voters/messages.ts";
 import { mayHaveRival } from "../../voters/rivals.ts";
-import { isEligible, isIndispensable, isSameList, unite, wishOf } from "../../voters/roster.ts";
+import { isEligible, isIndispensable, isSameList, listMembers, unite, wishOf } from "../../voters/roster.ts";
 import type { HostRequest, Voters, VotersDurable, VotersMessage, VotersState } from "../../voters/vocabulary.ts";
 import { agreedVoters } from "../../voters/voters.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
@@ -23,9 +21,9 @@ import { drawToken, type Names } from "../names.ts";
 import type { Checked } from "../options.ts";
 import type { News } from "../pulse.ts";
 import type { Services } from "../services.ts";
-import type { Terms } from "../terms.ts";
+import type { MembershipTerms, Terms } from "../terms.ts";
 import { findVoting } from "../voting.ts";
-import { describeFile, listMembers, readDurable } from "./file.ts";
+import { describeFile, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
 import { describeOverride, explainVoters, nobodyMayLead } from "./reports.ts";
 import { quietTicks, Settling } from "./settling.ts";
@@ -40,8 +38,8 @@ export class AgreedVoters implements Membership {
   readonly #reception: Reception;
   /** The cluster of the reducer in this boot. */
   #booted: Cluster<Voters>;
-  /** The processes that this boot has met: each with the voters of its fixed list, or `null` if it sends reports. */
-  readonly #met = new Map<ProcessId, readonly ProcessId[] | null>();
+  /** The processes that this boot has met. */
+  readonly #met = new Set<ProcessId>();
   /** The voters on the disk; none before the first roster is saved. */
   #voters: readonly ProcessId[] = [];
   /** The highest `firstEpoch` of the processes that have connected. */
@@ -85,7 +83,7 @@ export class AgreedVoters implements Membership {
       durable: readDurable(cluster, files.kept),
       voters,
       describeFile: (durable: VotersDurable) =>
-        describeFile(cluster, durable, this.#reception.listContacts(durable.roster?.voters ?? [])),
+        describeFile(durable, this.#reception.listContacts(durable.roster?.voters ?? [])),
       surround: (given) => this.#surround(given),
     }));
     this.noteMayLead();
@@ -111,7 +109,7 @@ export class AgreedVoters implements Membership {
     this.#leastEpoch = 0;
   }
 
-  describeTerms(to: ProcessId): Omit<Terms, "beatMs"> {
+  describeTerms(to: ProcessId): MembershipTerms {
     return {
       members: listMembers(this.#booted, this.#roster),
       parameters: this.cluster.parameters,
@@ -120,36 +118,28 @@ export class AgreedVoters implements Membership {
     };
   }
 
-  judge(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null {
-    if (terms === null) return this.cluster.processes.includes(other.id) ? null : "stranger";
+  judge(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null {
     const { introduction } = terms;
     const foreign = introduction && this.#reception.judgeIdentity(other.id, terms, introduction, hasDialled);
     if (foreign) return foreign;
     const refusal = this.#reception.judgeSettings(other, terms);
-    // Such a process sends no roster. A new process must not found a second cluster beside it.
-    const isUnheard = introduction === undefined || (refusal !== null && !introduction.isNew);
-    if (isUnheard && this.#roster === null && this.cluster.processes.includes(other.id)) {
-      this.#ask({ type: "fixedVoters", voters: this.#countVoters(terms) });
+    if (refusal !== null && introduction?.isNew !== true && this.cluster.processes.includes(other.id)) {
+      this.#avoidFounding(findVoting(this.#parts.requirements, terms.members, terms.parameters).voters);
     }
     return refusal;
   }
 
-  meet(other: ProcessId, terms: Terms | null): void {
-    const introduction = terms?.introduction;
-    if (introduction === undefined) this.#met.set(other, this.#countVoters(terms));
-    else {
-      this.#met.set(other, null);
-      this.#reception.learn([...introduction.listed, ...introduction.unlisted]);
-      this.#leastEpoch = Math.max(this.#leastEpoch, introduction.firstEpoch);
-      this.#callVoters();
-    }
+  meet(other: ProcessId, terms: Terms): void {
+    const { listed, unlisted, firstEpoch } = terms.introduction!;
+    this.#met.add(other);
+    this.#reception.learn([...listed, ...unlisted]);
+    this.#leastEpoch = Math.max(this.#leastEpoch, firstEpoch);
+    this.#callVoters();
     this.#ask({ type: "connected", process: other });
   }
 
-  read({ from, content }: Frame): { readonly message: VotersMessage } | null {
-    const voters = this.#met.get(from) ?? null;
-    if (voters === null) return isVotersMessage(this.#booted, content) ? { message: content } : null;
-    return isRaftProductionMessage(this.cluster, content) ? { message: fromFixedMessage(content, voters) } : null;
+  read({ content }: Frame): { readonly message: VotersMessage } | null {
+    return isVotersMessage(this.#booted, content) ? { message: content } : null;
   }
 
   get objection(): Objection {
@@ -213,12 +203,10 @@ export class AgreedVoters implements Membership {
     this.#parts.ask(request);
   }
 
-  /**
-   * The voters in the terms of another process. Version 0.1.0-79de08a names none, and is taken to have the same list.
-   */
-  #countVoters(terms: Terms | null): readonly ProcessId[] {
-    const voters = terms === null ? [] : findVoting(this.#parts.requirements, terms.members, terms.parameters).voters;
-    return voters.length === 0 ? wishOf(this.#booted) : unite(voters);
+  /** A refused process sends no roster. A new process takes the voters in its terms, and founds no cluster beside it. */
+  #avoidFounding(voters: readonly ProcessId[]): void {
+    if (this.#roster !== null) return;
+    this.#ask({ type: "fixedVoters", voters: voters.length === 0 ? wishOf(this.#booted) : unite(voters) });
   }
 
   #surround(given: Surroundings<Vocabulary>): Paced {
@@ -244,10 +232,8 @@ export class AgreedVoters implements Membership {
           done();
         }),
       send: (to, incarnation, message: VotersMessage) => {
-        // Only its terms say which messages a process understands. Raft repeats what matters.
-        if (!this.#met.has(to)) return;
-        const content = this.#met.get(to) === null ? message : toFixedMessage(message);
-        if (content !== null) paced.send(to, incarnation, content);
+        // A process that was not met may belong to another cluster. Raft repeats what matters.
+        if (this.#met.has(to)) paced.send(to, incarnation, message);
       },
       arm: (timer, ticks, ring) =>
         timer === "election" ? this.#armElection(paced, given, ticks, ring) : paced.arm(timer, ticks, ring),

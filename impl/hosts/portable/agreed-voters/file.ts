@@ -1,32 +1,17 @@
-/** The file of a process with agreed voters. It also has the fields that version 0.3.0 reads, so that a downgrade works. */
+/** The file of a process with agreed voters. */
 import type { RaftDurable } from "../../../../spec/algorithms/raft/vocabulary.ts";
-import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
-import { toFixedDurable } from "../../voters/fixed.ts";
+import type { Cluster } from "../../../../spec/vocabulary.ts";
 import type { Contact } from "../../voters/introduction.ts";
 import { fixRoster, unite, wishOf } from "../../voters/roster.ts";
-import type { Roster, Voters, VotersDurable } from "../../voters/vocabulary.ts";
+import type { Voters, VotersDurable } from "../../voters/vocabulary.ts";
 import type { Kept } from "../kept.ts";
 
 /** @param contacts - those of the voters, which a process must still find after they have left its list */
-export function describeFile(
-  cluster: Cluster<Voters>,
-  durable: VotersDurable,
-  contacts: readonly Contact[],
-): Omit<Kept, "incarnation"> {
-  return {
-    durable: toFixedDurable(durable),
-    members: listMembers(cluster, durable.roster),
-    voting: { voters: durable.roster?.voters ?? wishOf(cluster), quorums: "majorities" },
-    agreed: { durable, contacts },
-  };
+export function describeFile(durable: VotersDurable, contacts: readonly Contact[]): Omit<Kept, "incarnation"> {
+  return { durable: durable.core, agreed: { durable, contacts } };
 }
 
-/** The fixed list that has the same voters as a roster. */
-export function listMembers(cluster: Cluster<Voters>, roster: Roster | null): readonly ProcessId[] {
-  return unite(roster?.voters ?? wishOf(cluster), cluster.parameters.raft.learners);
-}
-
-/** The durable value in a file of any release; undefined if the process has never taken part. */
+/** The durable value in a file, also in one of a process with a fixed list; undefined if the process has never taken part. */
 export function readDurable(cluster: Cluster<Voters>, kept: Kept | null): VotersDurable | undefined {
   if (kept?.durable === undefined) return undefined;
   if (kept.agreed !== undefined) return kept.agreed.durable;

@@ -2,10 +2,14 @@
 import { writeSorted } from "../../../../spec/values.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
 import { epochAt } from "../../first-epoch.ts";
-import { pickSharedParameters } from "../../voters/fixed.ts";
-import { type Contact, haveOtherAddresses, type Introduction } from "../../voters/introduction.ts";
+import {
+  type Contact,
+  haveOtherAddresses,
+  type Introduction,
+  pickSharedParameters,
+} from "../../voters/introduction.ts";
 import { isFoundedApart, isStranger } from "../../voters/rivals.ts";
-import { isIndispensable, isSameList, unite, wishOf } from "../../voters/roster.ts";
+import { isIndispensable, unite, wishOf } from "../../voters/roster.ts";
 import type { HostRequest, Meeting, Roster, Voters } from "../../voters/vocabulary.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import { describeOtherSetting } from "../error.ts";
@@ -14,7 +18,6 @@ import { type Names, numberOf } from "../names.ts";
 import type { Services } from "../services.ts";
 import type { Terms } from "../terms.ts";
 import { findVoting } from "../voting.ts";
-import { listMembers } from "./file.ts";
 import { describeFixedList, describeFoundedApart, describeOtherAddresses, explainOldFiles } from "./reports.ts";
 
 /** What the reception reads of its process. */
@@ -111,25 +114,22 @@ export class Reception {
     return cluster.processes.includes(other) || this.#note(contact) ? null : "stranger";
   }
 
-  /** A process with a fixed list must have the same voters, and the same parameters throughout. */
+  /** A process must agree on the voters, too, and must share the parameters that are no wishes. */
   judgeSettings(other: Other, terms: Terms): ConnectionRefusal | null {
-    const { gate, reporter, warnOnce } = this.#parts;
-    const { cluster, roster } = this.#look();
+    const { gate, reporter } = this.#parts;
+    const { cluster } = this.#look();
     const self = this.#names.of(cluster.self);
     const name = this.#names.of(other.id);
-    const isFixed = terms.introduction === undefined;
-    if (isFixed && !(this.#names.has(other.id) && isSameList(terms.members, listMembers(cluster, roster)))) {
-      const warning = describeFixedList(self, name);
-      reporter.lastRefusal = warning.message;
-      warnOnce(warning);
-      return "other members";
+    if (terms.introduction === undefined) {
+      reporter.reportOnce(describeFixedList(self, name));
+      return "another protocol";
     }
-    const show = (parameters: unknown): string => writeSorted(isFixed ? parameters : pickSharedParameters(parameters));
-    const here = show(cluster.parameters.raft);
-    const there = show(terms.parameters);
+    const here = writeSorted(pickSharedParameters(cluster.parameters.raft));
+    const there = writeSorted(pickSharedParameters(terms.parameters));
     if (here === there) return null;
     const isLater = gate.incarnation > other.incarnation;
-    if (isLater) reporter.reportOnce(describeOtherSetting("parameters", { self, other: name, here, there }));
+    const remedy = "Start all processes with the same parameters. Do not wait for isReady in between.";
+    if (isLater) reporter.reportOnce(describeOtherSetting("parameters", { self, other: name, here, there }, remedy));
     return "other parameters";
   }
 

@@ -43,7 +43,7 @@ export function describeOtherAddresses(self: string, other: string): HostError {
 export function describeFixedList(self: string, other: string): HostError {
   return new HostError(
     "members",
-    `process ${self} cannot talk to process ${other}, which has other members and cannot change them, so each may have a leader\nThat process runs an earlier release, or has the option algorithm. Restart it with the same release and options as this one.`,
+    `process ${self} does not talk to process ${other}, which does not agree on the voters\nThat process has the option algorithm, or runs another version of the package. Stop all processes, and then start them with the same options and version.`,
   );
 }
 

@@ -1,32 +1,29 @@
 /**
- * The membership of a process that was given an `algorithm`: it counts by the list in its options. The manual asks for
- * a stop of all processes before a change. The waits here keep the rolling changes of earlier releases working.
+ * The membership of a process that was given an `algorithm`: it counts by the list in its options. All processes stop
+ * before that list changes. They then start in a later epoch, so that the new list repeats no epoch of the old one.
  */
 
-import { fillParameters } from "../../../../spec/parameters.ts";
 import type { Leadership } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
 import { restrictCandidacy } from "../../candidacy.ts";
-import { raised, startsFromDisk } from "../../first-epoch.ts";
+import { epochAt, raised, startsFromDisk } from "../../first-epoch.ts";
 import { pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
-import { describeRepeatedEpochs } from "../error.ts";
+import { HostError } from "../error.ts";
 import type { Frame } from "../frames.ts";
 import { mostWaiting } from "../limits.ts";
 import type { Membership, Parts, Start } from "../membership.ts";
 import type { Checked } from "../options.ts";
-import { arrangeCluster } from "../order.ts";
 import type { News } from "../pulse.ts";
-import type { Terms } from "../terms.ts";
+import type { MembershipTerms, Terms } from "../terms.ts";
 import { Admission } from "./admission.ts";
 import { Revival } from "./revival.ts";
 import { Skips } from "./skips.ts";
 
 export class FixedList implements Membership {
-  /** It changes when a process that has kept its earlier list of processes takes the new one. */
-  cluster: Cluster;
+  readonly cluster: Cluster;
   readonly #options: Checked["options"];
   readonly #parts: Parts;
   readonly #admission: Admission;
@@ -36,15 +33,15 @@ export class FixedList implements Membership {
   #early: { readonly frame: Frame; readonly atMs: number }[] | null = null;
   /** The processes that this boot would like to reach before it starts. */
   #awaited: readonly ProcessId[] = [];
+  /** The processes because of which this one has left the election. The next boot looks for them before it starts. */
+  readonly #opponents: Set<ProcessId> = new Set();
 
-  constructor({ options, id, ids, names }: Checked, cluster: Cluster, parts: Parts) {
+  constructor(checked: Checked, cluster: Cluster, parts: Parts) {
     this.cluster = cluster;
-    this.#options = options;
+    this.#options = checked.options;
     this.#parts = parts;
-    // Earlier releases compare the parameters as they were given.
-    const fill = (given: unknown): unknown => fillParameters(options.algorithm.protocol, given);
-    this.#admission = new Admission(id, ids, options.parameters, names, parts.requirements, fill);
-    this.#revival = new Revival(id);
+    this.#admission = new Admission(checked, parts.requirements);
+    this.#revival = new Revival(checked.id);
     this.#skips = new Skips(parts.requirements);
   }
 
@@ -59,37 +56,27 @@ export class FixedList implements Membership {
     const { kept } = files;
     const mayBeUp = gate.wereConnected ?? this.cluster.processes;
     premises.hear(kept?.highestEpoch ?? 0);
-    const hasEpochs = this.#epoch !== null;
-    this.#admission.boot(kept, hasEpochs, hasEpochs || algorithm.epochs?.durable !== undefined);
-    this.#guardEpochs();
-    const { change, lists, order, mustWait, voting } = this.#admission;
-    this.cluster = arrangeCluster(algorithm, { ...this.cluster, processes: order });
-    // A protocol that declares nothing starts at once, as programs of earlier releases expect.
-    const needsAnswers = requirements.needs.includes("answers in time") && requirements.isAssumed !== true;
+    this.#admission.boot(kept, this.#epoch !== null || algorithm.epochs?.durable !== undefined);
+    const { mustWait } = this.#admission;
+    const needsAnswers = requirements.needs.includes("answers in time");
     const mayBeUnfit = requirements.needs.includes("fit to lead") && lifecycle.hasFailed;
-    this.#awaited = needsAnswers || mayBeUnfit ? mayBeUp.filter((other) => other !== this.cluster.self) : [];
-    if (change === null && !mustWait && this.#awaited.length === 0) {
+    const others = needsAnswers || mayBeUnfit ? mayBeUp.filter((other) => other !== this.cluster.self) : [];
+    this.#awaited = [...others, ...this.#opponents];
+    if (!mustWait && this.#awaited.length === 0) {
       this.#start([]);
       return;
     }
-    if (change !== null || mustWait) {
-      reporter.log(
-        change === null
-          ? "this process waits for a majority that lists the processes in the same order"
-          : "the list of processes or voters has changed: this one waits for a majority of the earlier list to have the new one",
-      );
-    }
-    // The others must know that this process has a new list before it takes part.
-    const moved = { durable: undefined, ...kept, incarnation: gate.incarnation, members: lists.members, voting };
-    const former = change === null ? {} : { former: change.former, formerVotings: change.formerVotings };
-    files.save({ ...moved, ...former }, () => {
+    if (mustWait) reporter.log("this process waits for a majority that lists the processes in the same order");
+    // The file keeps its list until the algorithm has started, so that a crash meanwhile does not hide a change.
+    const { incarnation } = gate;
+    files.save({ durable: undefined, ...kept, incarnation }, () => {
       if (isOutdated()) return;
       this.#early = [];
       clock.arm(network.meetingMs, () => {
         this.#awaited = [];
         this.#startIfSafe();
       });
-      network.open(moved.incarnation);
+      network.open(incarnation);
       this.#startIfSafe();
     });
   }
@@ -99,30 +86,22 @@ export class FixedList implements Membership {
     this.#revival.stop();
   }
 
-  describeTerms(): Omit<Terms, "beatMs"> {
-    return { ...this.#admission.terms(this.#epoch), ...this.#highest };
+  describeTerms(): MembershipTerms {
+    const { lists, parameters } = this.#admission;
+    return { ...lists, parameters, epoch: this.#epoch, ...this.#highest };
   }
 
-  judge(other: Other, terms: Terms | null): ConnectionRefusal | null {
-    const { gate, premises, reporter, runSoon, warnOnce } = this.#parts;
-    if (terms === null) {
-      // Version 0.1.0-79de08a does not say its epoch. To wait for that would leave the cluster without a leader.
-      this.#revival.meet(other.id, 0);
-      return null;
-    }
-    const split = this.#admission.describeRisk(other.id, terms);
-    if (split !== null) warnOnce(split);
-    const { refusal, error } = this.#admission.judge(gate.incarnation, other, terms);
-    // Otherwise processes with this list could elect one of them, in addition to the leader of the list in use.
-    if (error !== null && refusal === "other members") gate.pause();
-    if (error !== null) reporter.reportOnce(error);
+  judge(other: Other, terms: Terms): ConnectionRefusal | null {
+    const { gate, premises, reporter, warnOnce } = this.#parts;
+    const { refusal, staysOut, error, warning } = this.#admission.judge(gate.incarnation, other, terms);
+    if (staysOut) this.#stayOut(other.id);
+    if (error !== undefined) reporter.reportOnce(error);
+    if (warning !== undefined) warnOnce(warning);
     if (refusal === null) {
       this.#revival.meet(other.id, terms.epoch ?? 0);
       premises.hear(terms.highestEpoch ?? 0);
       premises.meet(terms.epoch ?? 0);
     }
-    // The terms of a process that is refused may also allow a change of the list.
-    runSoon(() => this.#startIfSafe());
     return refusal;
   }
 
@@ -147,10 +126,6 @@ export class FixedList implements Membership {
     return this.#revival.judge(leadership, this.#admission.voting);
   }
 
-  explainWait(): string | null {
-    return this.#admission.explainWait();
-  }
-
   hear({ reigns, highestEpoch }: News): void {
     const { gate, premises, findLeadership } = this.#parts;
     if (reigns) this.#stayOutIfUnfit();
@@ -165,6 +140,10 @@ export class FixedList implements Membership {
 
   noteUnlisted(): void {
     this.#parts.warnOnce(this.#admission.describeUnlisted());
+  }
+
+  noteOtherVersion(other: ProcessId): void {
+    this.#stayOut(other);
   }
 
   keep(frame: Frame): void {
@@ -188,35 +167,32 @@ export class FixedList implements Membership {
   }
 
   #startIfSafe(): void {
-    const { gate, network, reporter, findHosted, stop } = this.#parts;
-    const admission = this.#admission;
-    if (gate.isClosed || gate.isResting) return;
-    if (admission.mustMove && findHosted() !== null) {
-      reporter.log("a majority of the new list of processes is ready: this one changes to it");
-      stop();
-      gate.boot();
-    }
+    const { gate, network } = this.#parts;
     const early = this.#early;
-    if (early === null || admission.mustWait || !this.#awaited.every((other) => network.reaches(other))) return;
+    if (gate.isClosed || gate.isResting || early === null) return;
+    if (this.#admission.mustWait || !this.#awaited.every((other) => network.reaches(other))) return;
     this.#early = null;
-    const start = (): void => {
-      const oldestMs = performance.now() - network.mostAgeMs;
-      this.#start(early.filter(({ atMs }) => atMs >= oldestMs).map(({ frame }) => frame));
-    };
-    if (admission.change === null) start();
-    // A leader of the old list may not have noticed yet that it has lost its majority.
-    else gate.restFor(1 / 3, start);
+    const oldestMs = performance.now() - network.mostAgeMs;
+    this.#start(early.filter(({ atMs }) => atMs >= oldestMs).map(({ frame }) => frame));
+  }
+
+  /** A process that this one refuses may have a leader, so this one must not elect another. */
+  #stayOut(opponent: ProcessId): void {
+    this.#opponents.add(opponent);
+    this.#parts.gate.pause();
   }
 
   /** Starts the algorithm, and gives it the messages that have waited. */
   #start(frames: readonly Frame[]): void {
-    this.#parts.start(() => this.#describeStart());
+    const hasChanged = this.#admission.hasChanged(this.#parts.files.kept);
+    this.#opponents.clear();
+    this.#parts.start(() => this.#describeStart(hasChanged));
     if (this.#parts.gate.isClosed) return;
-    if (this.#admission.change !== null || this.#skips.least > 0) this.#skips.note(this.#epoch ?? 0);
+    if (hasChanged || this.#skips.least > 0) this.#skips.note(this.#epoch ?? 0);
     for (const frame of frames) this.#parts.receive(frame);
   }
 
-  #describeStart(): Start {
+  #describeStart(hasChanged: boolean): Start {
     const { requirements, files, lifecycle, premises, findHosted } = this.#parts;
     const { algorithm, firstEpoch } = this.#options;
     const { protocol } = algorithm;
@@ -225,9 +201,11 @@ export class FixedList implements Membership {
     const admission = this.#admission;
     const isIgnored =
       firstEpoch !== undefined &&
+      !hasChanged &&
       (kept?.durable === undefined ? !startsFromDisk(protocol, cluster) : kept.ignoredEpoch === firstEpoch);
-    const admitted = admission.firstEpoch(kept, isIgnored ? 0 : firstEpoch);
-    const first = Math.max(admitted, premises.highestEpoch, this.#skips.least);
+    const fromClock = kept?.durable === undefined ? epochAt(Date.now()) : 0;
+    const least = hasChanged ? this.#findEpochAfterChange() : isIgnored ? 0 : (firstEpoch ?? fromClock);
+    const first = Math.max(least, premises.highestEpoch, this.#skips.least);
     const shifted = raised(algorithm, cluster, kept?.durable, first);
     const { storesDecision } = findTraits(requirements);
     // Two processes must not carry different decisions into the same later epoch.
@@ -253,11 +231,21 @@ export class FixedList implements Membership {
     };
   }
 
-  /** A `firstEpoch` replaces the clock. However high it is, the removed processes may have passed it. */
-  #guardEpochs(): void {
-    const { change } = this.#admission;
-    if (this.#options.firstEpoch === undefined || change === null) return;
-    if (!change.awaitLatestEpoch()) this.#parts.warn(describeRepeatedEpochs());
+  /**
+   * The lowest epoch of a changed list. Only the clock or the user knows how far the processes of the old list have come.
+   *
+   * @throws HostError `option` if `firstEpoch` is not even above the stored epoch
+   */
+  #findEpochAfterChange(): number {
+    const { algorithm, firstEpoch } = this.#options;
+    const stored = algorithm.epochs?.durable === undefined ? null : this.#epoch;
+    if (stored === null) return firstEpoch ?? epochAt(Date.now());
+    if (firstEpoch === undefined) return Math.max(epochAt(Date.now()), stored + 1);
+    if (firstEpoch > stored) return firstEpoch;
+    throw new HostError(
+      "option",
+      `the list of processes or voters has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
+    );
   }
 
   /** Another process has a reign. One that could not work must not take the lead from it. */

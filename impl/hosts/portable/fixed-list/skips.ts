@@ -1,7 +1,7 @@
 /**
- * A process skips epochs after a change of the list, when it has already sent its terms. With Omni-Paxos and ZooKeeper,
- * it then neither follows nor deposes a leader of an earlier epoch. So its pulses name the epoch to which it has
- * skipped, and such a leader boots again.
+ * After a change of the list, each process skips to the epoch of its clock. So one that starts late is ahead of the
+ * leader that the others have elected. With Omni-Paxos and ZooKeeper, it then neither follows nor deposes that leader.
+ * So its pulses name the epoch to which it has skipped, and such a leader boots again.
  */
 import type { Leadership } from "../../../../spec/protocol.ts";
 import type { Cluster } from "../../../../spec/vocabulary.ts";

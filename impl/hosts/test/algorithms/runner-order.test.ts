@@ -358,7 +358,7 @@ describe("A user's protocol", () => {
     };
   }
 
-  test("that states no needs runs as in 0.5.0, and gets a warning of another list", async () => {
+  test("that states no needs starts at once, and gets a warning of another list", async () => {
     const runners = new Runners(define());
     await runners.start(1, all);
     expect(runners.leaders).toEqual([1]);
@@ -369,6 +369,20 @@ describe("A user's protocol", () => {
       ["order", true],
       ["order", true],
     ]);
+  });
+
+  test("that needs one order takes no part beside a process that shows no list", async () => {
+    const runners = new Runners(define(["one order"]));
+    await runners.start(3, all, { protocol: define([]) });
+    for (const self of [2, 1]) {
+      await runners.start(self, all);
+      runners.pass(10);
+    }
+    expect(runners.reigns).toEqual([]);
+    expect(runners.listWarnings("version")).toHaveLength(2);
+    await runners.start(3, all);
+    runners.pass(3);
+    expect(runners.leaders).toEqual([1]);
   });
 
   test("that needs one order waits for a majority once it has met another list", async () => {
