@@ -10,27 +10,31 @@ import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
 import { release } from "./release.ts";
 
-const defaultAlgorithm = { algorithm: undefined, isMessage: undefined, tickMs: 100 };
+const defaultAlgorithm = { algorithm: undefined, tickMs: 100 };
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */
-async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
+async function createCluster(context: TestContext, name: string, options: object = {}) {
   const processes = Object.fromEntries((await freePorts(3)).map((port, i) => [i + 1, `127.0.0.1:${port}`]));
   const dataDir = mkdtempSync(join(scratch, "data-"));
   const logDir = join(dataDir, "logs");
   const running = new Map<number, Host.Elector>();
   const errors: Host.HostError[] = [];
   const epochs: number[] = [];
+  /** The number of leaders at the beginning of each reign. */
+  const counts: number[] = [];
   const close = (): Promise<unknown> => Promise.all([...running.values()].map((elector) => elector.close()));
   context.after(close);
   const start = async (id: number, version: Version): Promise<Host.Elector> => {
     await running.get(id)?.close();
     const { createElector } = await importEntry<typeof Host>(version, "hosts/node");
-    const algorithm = (await importEntry<Record<string, object>>(version, `${name}/model`))[`${name}Model`];
-    const reducer = await importEntry<Record<string, object>>(version, name);
-    const isMessage = reducer[name === "raft" ? "isRaftMessage" : "isLeaseMessage"];
-    const all = { id, processes, dataDir, logDir, algorithm, isMessage, onError: errors.push.bind(errors), ...options };
+    const exported = `${name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}Model`;
+    const algorithm = (await importEntry<Record<string, object>>(version, `${name}/model`))[exported];
+    const all = { id, processes, dataDir, logDir, algorithm, onError: errors.push.bind(errors), ...options };
     const elector = await createElector(all as Host.DefaultElectorOptions);
-    elector.on("leader", ({ epoch }) => epochs.push(epoch!));
+    elector.on("leader", ({ epoch }) => {
+      epochs.push(epoch!);
+      counts.push(findLeaders().length);
+    });
     running.set(id, elector);
     return elector;
   };
@@ -40,7 +44,7 @@ async function createCluster(context: TestContext, name: "raft" | "lease", optio
       const [leader] = findLeaders();
       return leader !== undefined && [...running.values()].every(({ leadership }) => leadership.leader === leader);
     });
-  return { start, close, agree, findLeaders, running, errors, epochs, logDir };
+  return { start, close, agree, findLeaders, running, errors, epochs, counts, logDir };
 }
 
 for (const [name, options] of [
@@ -71,6 +75,36 @@ for (const [name, options] of [
     assert.doesNotMatch(out, /has changed/);
   });
 }
+
+test(`Paxos with only a part of its parameters is upgraded from version ${release}, one process at a time`, async (context) => {
+  const cluster = await createCluster(context, "paxos", { tickMs: 100, parameters: { backOff: true } });
+  for (const version of [release, "today"] as const) {
+    for (const id of [1, 2, 3]) {
+      await cluster.start(id, version);
+      if (cluster.running.size === 3) await cluster.agree();
+    }
+  }
+  assert.deepEqual(
+    cluster.errors.filter(({ code }) => code === "parameters"),
+    [],
+  );
+});
+
+test(`A token ring whose switches were off in version ${release} stays out until all are upgraded`, async (context) => {
+  const cluster = await createCluster(context, "token-ring", { tickMs: 100, parameters: {}, onWarning() {} });
+  for (const id of [1, 2, 3]) await cluster.start(id, release);
+  await cluster.agree();
+  const [leader] = cluster.findLeaders();
+  for (const id of [1, 2, 3].filter((other) => other !== leader)) {
+    const upgraded = await cluster.start(id, "today");
+    await waitUntil("it has refused the others twice", () => (upgraded.counters.refused["other parameters"] ?? 0) >= 2);
+    assert.deepEqual([upgraded.reign, upgraded.counters.received], [null, 0]);
+  }
+  assert.ok(cluster.errors.some(({ code }) => code === "parameters"));
+  await cluster.start(leader!, "today");
+  await cluster.agree();
+  assert.equal(Math.max(...cluster.counts), 1);
+});
 
 test(`The default algorithm is upgraded from version ${release}, and downgraded again`, async (context) => {
   const cluster = await createCluster(context, "raft", defaultAlgorithm);
