@@ -9,7 +9,6 @@ import { calmScenario, explore } from "../../checker/index.ts";
 import { patched } from "../../museum/patch.ts";
 import { packageRoot } from "../../package-root.ts";
 import { loadModel } from "../load/load.ts";
-import { isOfModules } from "../load/module-kind.ts";
 import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 import { copyAlgorithm } from "./copy.ts";
 import { listCheckOptions } from "./first-check.ts";
@@ -32,7 +31,7 @@ function compile(files: Readonly<Record<string, string>>): SpawnSyncReturns<stri
   return spawnSync(process.execPath, [compiler], { cwd: project, encoding: "utf8" });
 }
 
-test("A copy keeps the comments, has only public imports, and is loaded as an ES module", () => {
+test("A copy keeps the comments, and has only public imports", () => {
   const copy = copyAlgorithm("raft", 'a "$&" b');
   expect(copy).toContain("Two majorities overlap");
   expect(copy).toContain("// Ignored: timers of another role");
@@ -43,7 +42,6 @@ test("A copy keeps the comments, has only public imports, and is loaded as an ES
     "interregnum/raft/model",
     "ts-pattern",
   ]);
-  expect(isOfModules("file:///mine.ts", () => copy)).toBe(true);
 });
 
 describe("Outside the checkout", { tags: ["long"] }, () => {
@@ -107,7 +105,6 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect(copy.protocol.name).toBe(`my-${algorithm}`);
     expect(copy.protocol.namesInParameters).toEqual(model.protocol.namesInParameters);
     expect(copy.hostEpochs === undefined).toBe(model.epochs === undefined);
-    expect(isOfModules("file:///mine.ts", () => copyAlgorithm(algorithm, "mine"))).toBe(true);
   });
 
   test("the model of each copy follows a change of its defaults", async () => {

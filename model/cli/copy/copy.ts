@@ -11,9 +11,6 @@ type Names = ReadonlyMap<Target | undefined, string>;
 /** As in the copied source. */
 const lineWidth = 120;
 
-/** `isOfModules` looks for this comment. As CommonJS, a copy would not be strict code, and its errors would have no line. */
-const strictMark = "// interregnum loads this copy as strict code.";
-
 /**
  * The text of a TypeScript file with the reducer of a built-in algorithm. Its default export is the model.
  *
@@ -95,7 +92,7 @@ function writeImports(imports: readonly Import[]): string {
     const names = sorted
       .filter(({ file }) => file === entry)
       .map(({ name, isType }) => (isType ? `type ${name}` : name));
-    const end = entry === "ts-pattern" ? `from "${entry}"; ${strictMark}` : `from "${entry}";`;
+    const end = `from "${entry}";`;
     const line = `import { ${names.join(", ")} } ${end}`;
     return line.length <= lineWidth ? line : `import {\n  ${names.join(",\n  ")},\n} ${end}`;
   });

@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import * as mainEntry from "../../../spec/index.ts";
 import { findMeant } from "../../../spec/spelling.ts";
 import { InputError, said } from "../../checker/util/errors.ts";
@@ -17,7 +18,8 @@ import type { Tsconfig } from "./tsconfig.ts";
  * @param file - the file that was imported, as an absolute path
  * @param path - the file as the user would write it
  */
-export function importProblem(error: unknown, file: string, path: string, tsconfig: Tsconfig = {}): InputError {
+export function importProblem(error: unknown, file: string, path: string, tsconfig?: Tsconfig): InputError {
+  if (isUtf16(file)) return new InputError("file-encoding", `${path} is in UTF-16\nSave it as UTF-8.`);
   if (!(error instanceof Error) && !isErrorLike(error)) {
     return new InputError("file-throws", `${path} throws ${said(error)} when it is imported\n${whenThrown}`);
   }
@@ -49,6 +51,15 @@ export function importProblem(error: unknown, file: string, path: string, tsconf
     "file-throws",
     [`${place} throws when it is imported: ${name}: ${message}`, ...source, proposeRemedy(message)].join("\n"),
   );
+}
+
+/** Node and esbuild read only UTF-8. */
+function isUtf16(file: string): boolean {
+  try {
+    return getBOMEncoding(readFileSync(file))?.startsWith("utf-16") === true;
+  } catch {
+    return false;
+  }
 }
 
 const whenThrown = "A protocol's file should only define and export values.";
@@ -133,7 +144,7 @@ function placeOfSyntaxError(file: string): Position | undefined {
   }
 }
 
-function notFound(missing: string, path: string, tsconfig: Tsconfig): InputError {
+function notFound(missing: string, path: string, tsconfig: Tsconfig | undefined): InputError {
   const isFile = /^[./]|^[A-Za-z]:\\/.test(missing);
   // Do not simply advise to install the package: a misspelt name could be that of a malicious package.
   const remedy = isFile
@@ -142,8 +153,9 @@ function notFound(missing: string, path: string, tsconfig: Tsconfig): InputError
       ? `Did you mean interregnum${missing.slice(packageOf(missing).length)}?`
       : `Check the name. If ${packageOf(missing)} is a package, install it in the directory of the file.`;
   const unmapped = /^[@~]\//.test(missing) && "No tsconfig.json above the file has paths that could map it.";
-  const paths =
-    tsconfig.problem ?? (tsconfig.path ? `The paths of ${tsconfig.path} lead to no such file either.` : unmapped);
+  const { paths: aliases, baseUrl } = tsconfig?.config.compilerOptions ?? {};
+  const isMapping = aliases !== undefined || baseUrl !== undefined;
+  const paths = isMapping ? `The paths of ${tsconfig!.path} lead to no such file either.` : unmapped;
   const lines = [`${path} imports ${missing}, which does not exist`, remedy, ...(isFile || !paths ? [] : [paths])];
   return new InputError("file-import", lines.join("\n"));
 }

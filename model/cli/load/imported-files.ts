@@ -1,7 +1,6 @@
 /** The user's files that were imported, with hashes of their content. Results depend on them and on this package. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packageRoot } from "../../package-root.ts";
@@ -14,28 +13,26 @@ const compiled = `${packageRoot()}${sep}dist${sep}`;
 /**
  * Records that a file was imported, and reports it to a process that watches. The name is a URL or a path; any other
  * name is a module of Node and is ignored.
+ *
+ * @returns the path of the file
  */
-export function noteImport(name: string): void {
-  if (!/^(?:file:|\/|[A-Z]:)/i.test(name)) return;
+export function noteImport(name: string): string | undefined {
+  if (!/^(?:file:|\/|[A-Z]:)/i.test(name)) return undefined;
   const bare = name.replace(/\?.*$/, "");
   const file = bare.startsWith("file:") ? fileURLToPath(bare) : bare;
   if (isOfUser(file) && existsSync(file)) imported.set(file, hashOf(file));
   tellWatcher(file);
+  return file;
 }
 
-function isOfUser(file: string): boolean {
+/** Whether a file belongs neither to an installed package nor to this one. */
+export function isOfUser(file: string): boolean {
   return !/[\\/]node_modules[\\/]/.test(file) && !file.startsWith(compiled);
 }
 
 /** Whether a file was imported, and has not changed since. The files of packages are taken on trust. */
 export function isAsImported(file: string): boolean {
   return !isOfUser(file) || (existsSync(file) && imported.get(file) === hashOf(file));
-}
-
-/** Records all files that CommonJS files required. */
-export function noteRequired(): void {
-  const files = Object.keys(createRequire(import.meta.url).cache);
-  for (const file of files) noteImport(file);
 }
 
 /** The hashes of files, by their paths relative to a directory, with `/` between folders. */

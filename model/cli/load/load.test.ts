@@ -255,28 +255,12 @@ test("a file that is neither TypeScript nor JavaScript is refused", async () => 
   expect((await problem("./x.json", project({ "x.json": "{}" }))).code).toBe("file-kind");
 });
 
-test("in a CommonJS package, a file with ES module syntax is strict code, and may use top-level await", async () => {
-  const strictness = '(function (this: unknown) { return this === undefined ? "strict" : "sloppy"; })()';
-  const text = `export default await Promise.resolve(${protocol.replace('"timid"', strictness)});`;
-  const root = project({ "package.json": commonjs, "mine.ts": text });
-  expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("strict");
-});
-
 test("in a CommonJS package, a file with ES module syntax that imports others is also strict code", async () => {
   const text = `import type { Nothing } from "nowhere";\nimport { title } from "./other.js";\nexport default ${protocol.replace('"timid"', "title")};`;
   const other =
     'export const title = (function (this: unknown) { return this === undefined ? "strict" : "sloppy"; })();';
   const root = project({ "package.json": commonjs, "mine.ts": text, "other.ts": other });
   expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("strict");
-});
-
-test("in a CommonJS package, a file that imports ts-pattern may rely on sloppy mode, as in 0.4.0", async () => {
-  const text = `import { match } from "ts-pattern";
-    const frozen = Object.freeze({ title: "sloppy" });
-    frozen.title = match(0).otherwise(() => "ignored");
-    export default ${protocol.replace('"timid"', "frozen.title")};`;
-  const root = project({ "package.json": commonjs, "mine.ts": text });
-  expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("sloppy");
 });
 
 test("in a CommonJS package, a name can be imported from a neighbouring CommonJS file", async () => {
@@ -286,10 +270,11 @@ test("in a CommonJS package, a name can be imported from a neighbouring CommonJS
   expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("from beside");
 });
 
-test("in a file that also uses CommonJS, a top-level await is refused, and the message says what to do", async () => {
-  const text = `const { sep } = require("node:path");\nexport default await Promise.resolve(${protocol});`;
-  const root = project({ "package.json": commonjs, "mine.ts": text });
+test("in a CommonJS package, a top-level await is refused, and works after the remedy of the message", async () => {
+  const text = `export default await Promise.resolve(${protocol});`;
+  const root = project({ "package.json": commonjs, "mine.ts": text, "mine.mts": text });
   expect((await problem("mine.ts", root)).message).toContain("Name the file .mts");
+  expect((await loadModel("mine.mts", root)).model.protocol.name).toBe("timid");
 });
 
 const mapped = {
@@ -310,11 +295,4 @@ test.each([
 
 test("an alias without paths is explained", async () => {
   expect((await problem("src/p.ts", project({ ...mapped, "tsconfig.json": "" }))).message).toMatch(/No tsconfig\.json/);
-});
-
-test("a tsconfig.json that cannot be read matters only if an import is not found", async () => {
-  const files = { "package.json": esm, "tsconfig.json": '{ "extends": "./gone.json" }' };
-  const root = project({ ...mapped, ...files, "alone.ts": `export default ${protocol};` });
-  expect((await loadModel("alone.ts", root)).model.protocol.name).toBe("timid");
-  expect((await problem("src/p.ts", root)).message).toMatch(/tsconfig\.json cannot be read.*gone\.json/);
 });

@@ -2,8 +2,6 @@
 
 import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { setImmediate } from "node:timers/promises";
-import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
 import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
@@ -11,12 +9,12 @@ import { findForeign } from "../../checker/semantics/foreign.ts";
 import { findResembling, isSlipInModel, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
-import { isUtf16 } from "../input/read-text.ts";
 import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
+import type { Exports } from "./compile.ts";
 import { importProblem } from "./import-problem.ts";
-import { isAsImported, mayImport, noteImport, noteRequired } from "./imported-files.ts";
-import { offeredImports, offerOwnPackage } from "./own-package.ts";
+import { isAsImported, mayImport } from "./imported-files.ts";
+import { offeredImports } from "./own-package.ts";
 
 /** Whether an argument is a path, and not the name of an algorithm. */
 export function isPath(argument: string): boolean {
@@ -43,14 +41,15 @@ export async function loadModel(path: string, directory: string, isTracked = fal
   if (!mayImport(relative(directory, file))) {
     throw new InputError("file-unnamed", `${path} does not belong to these runs\nStart the command with that file.`);
   }
-  const exports = exportsOf(await imported(file, path));
+  const { exports, compilerOptions } = await imported(file, path);
   const model = modelIn(exports, path);
   // Imported here because it needs all built-in algorithms.
   const { guardImportedClaims, listLostSwitches } = await import("./imported-claims.ts");
   const guarded = noted(model, guardImportedClaims(model));
   return {
-    model: isTracked ? await addTracker(guarded, file, directory) : guarded,
+    model: isTracked ? await addTracker(guarded, file, directory, compilerOptions) : guarded,
     file,
+    compilerOptions,
     unused: [...listUnusedExports(exports, model, path), ...listLostSwitches(model)],
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
@@ -58,16 +57,12 @@ export async function loadModel(path: string, directory: string, isTracked = fal
 }
 
 /** The tracker loads the file a second time, which cannot be done with another program. */
-async function addTracker(model: Model, file: string, directory: string): Promise<Model> {
+async function addTracker(model: Model, file: string, directory: string, compilerOptions: object): Promise<Model> {
   if (findForeign(model.protocol) !== undefined) return model;
-  const [{ trackModel }, { findPathsConfig }] = await Promise.all([
-    import("../../tracker/index.ts"),
-    import("./tsconfig.ts"),
-  ]);
-  const tsconfig = findPathsConfig(realpathSync(file)).path;
+  const { trackModel } = await import("../../tracker/index.ts");
   return trackModel(
     model,
-    { file, directory: realpathSync(directory), tsconfig, offered: offeredImports },
+    { file, directory: realpathSync(directory), compilerOptions, offered: offeredImports },
     isAsImported,
   );
 }
@@ -77,6 +72,8 @@ export interface Loaded {
   readonly model: Model;
   /** The file as an absolute path. */
   readonly file: string;
+  /** The options of its `tsconfig.json`, with absolute paths. */
+  readonly compilerOptions: object;
   /** The name under which the whole model, or only the protocol, is exported. */
   readonly exported: { readonly model: "default" } | { readonly protocol: "default" | "protocol" };
   /** The parts of the model that are exported under their own names, if only the protocol is exported. */
@@ -160,44 +157,24 @@ function checkFile(file: string, path: string): void {
       `${path} is not a TypeScript or JavaScript file\nGive a file with the extension .ts, .mts, .cts, .js, .mjs or .cjs.`,
     );
   }
-  if (isUtf16(file)) throw new InputError("file-encoding", `${path} is in UTF-16\nSave it as UTF-8.`);
 }
 
-async function imported(file: string, path: string): Promise<Exports> {
+async function imported(file: string, path: string): Promise<{ exports: Exports; compilerOptions: object }> {
   // Without source maps, an error would point to the compiled lines, and not to the lines of the source.
   process.setSourceMapsEnabled(true);
-  offerOwnPackage();
-  // Imported here because they take longer than everything else, and only users' own files need them.
-  const [{ tsImport }, { findPathsConfig }] = await Promise.all([import("tsx/esm/api"), import("./tsconfig.ts")]);
-  const tsconfig = findPathsConfig(realpathSync(file));
+  // Imported here because only users' own files need them.
+  const [{ importFile }, { findConfig, resolveOptions }] = await Promise.all([
+    import("./compile.ts"),
+    import("./tsconfig.ts"),
+  ]);
+  const real = realpathSync(file);
+  const tsconfig = findConfig(real);
   try {
-    const options = { parentURL: import.meta.url, tsconfig: tsconfig.path ?? false, onImport: noteImport } as const;
-    return (await withTsconfig(tsconfig.path, () => tsImport(pathToFileURL(file).href, options))) as Exports;
+    return { exports: exportsOf(await importFile(real, tsconfig)), compilerOptions: resolveOptions(tsconfig) };
   } catch (error) {
-    throw importProblem(error, file, path, tsconfig);
-  } finally {
-    // In Node 20, tsx posts each import from another thread, and the module can overtake that message. Between these
-    // two waits, the event loop delivers what was posted.
-    await setImmediate();
-    await setImmediate();
-    noteRequired();
+    throw error instanceof InputError ? error : importProblem(error, file, path, tsconfig);
   }
 }
-
-/** For CommonJS files, tsx ignores its option, and reads this variable when it is called. */
-function withTsconfig<T>(path: string | undefined, call: () => T): T {
-  if (path === undefined) return call();
-  const before = process.env["TSX_TSCONFIG_PATH"];
-  process.env["TSX_TSCONFIG_PATH"] = path;
-  try {
-    return call();
-  } finally {
-    if (before === undefined) delete process.env["TSX_TSCONFIG_PATH"];
-    else process.env["TSX_TSCONFIG_PATH"] = before;
-  }
-}
-
-type Exports = Readonly<Record<string, unknown>>;
 
 /**
  * The exports of a module. A compiled CommonJS module has them one level deeper, in a

@@ -1,11 +1,9 @@
 /** Bundles a user's own protocol for the page of `explore`, and again when one of its files is saved. */
-import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
 import type { Plugin } from "esbuild";
 import { isInstalled } from "../load/installed.ts";
 import type { Loaded } from "../load/load.ts";
-import { findPathsConfig } from "../load/tsconfig.ts";
 
 /** The last result: a script, or why there is none. */
 export type OwnScript = { readonly script: string } | { readonly problem: string };
@@ -35,10 +33,9 @@ export async function bundled(loaded: Loaded, title: string, take: (result: OwnS
       });
     },
   };
-  const { path: tsconfig } = findPathsConfig(realpathSync(loaded.file));
   const building = await context({
     stdin: { contents: entryOf(loaded, title), resolveDir: dirname(loaded.file), loader: "js" },
-    ...(tsconfig === undefined ? {} : { tsconfig }),
+    tsconfigRaw: { compilerOptions: loaded.compilerOptions },
     bundle: true,
     write: false,
     format: "iife",

@@ -19,8 +19,8 @@ export interface Module {
   readonly file: string;
   /** Messages name files relative to this. */
   readonly directory: string;
-  /** The `tsconfig.json` whose paths apply, if any. */
-  readonly tsconfig?: string | undefined;
+  /** The options of `tsconfig.json` for the module and all its imports, with absolute paths. */
+  readonly compilerOptions: object;
   /** The imports that lead to this package's own installation if the module cannot find them. */
   readonly offered: RegExp;
 }
@@ -38,7 +38,7 @@ export const namesOfModules: readonly string[] = [
 ];
 
 /** @throws if esbuild cannot bundle the module, for example for an `await` at its top level */
-export async function bundleModule({ file, directory, tsconfig, offered }: Module): Promise<Bundle> {
+export async function bundleModule({ file, directory, compilerOptions, offered }: Module): Promise<Bundle> {
   const { outputFiles, metafile } = await build({
     entryPoints: [file],
     absWorkingDir: directory,
@@ -66,7 +66,7 @@ export async function bundleModule({ file, directory, tsconfig, offered }: Modul
       "process.env.NODE_ENV": JSON.stringify(process.env["NODE_ENV"]) ?? "undefined",
       "import.meta": "importMeta",
     },
-    ...(tsconfig === undefined ? { tsconfigRaw: {} } : { tsconfig }),
+    tsconfigRaw: { compilerOptions },
     plugins: [resolveAsNode(offered)],
     sourcemap: "external",
     metafile: true,

@@ -33,7 +33,7 @@ export async function trackToy(sketch: Sketch, isImported: (file: string) => boo
     writeFileSync(file, writeToy(sketch).replace('"interregnum"', JSON.stringify(findInRepository("spec/index.ts"))));
     for (const [name, text] of Object.entries(sketch.files ?? {})) writeFileSync(join(directory, name), text);
     const model = modelIn({ ...(await import(file)) }, file);
-    return await trackModel(model, { file, directory, offered: offeredImports }, isImported);
+    return await trackModel(model, { file, directory, compilerOptions: {}, offered: offeredImports }, isImported);
   } finally {
     rmSync(directory, { recursive: true });
   }
