@@ -72,7 +72,7 @@ export function readLog(
   text: string | Iterable<string>,
   path = "the log",
 ): { readonly entries: readonly LogEntry[]; readonly problem: LogProblem | null } {
-  const reader = new LineReader(path);
+  const reader = new LineReader();
   const { entries } = reader;
   const refuse = (why: string): ReturnType<typeof readLog> => ({ entries, problem: { line: entries.length + 1, why } });
   let rest = "";
@@ -103,14 +103,9 @@ const noChecksum = "it does not end with a checksum: this is no line of a log";
 /** Checks one line after the other, and collects their entries. */
 class LineReader {
   readonly entries: LogEntry[] = [];
-  readonly #path: string;
   readonly #recent = new Map<string, StepEntry>();
   #sum = "";
   #blankLines = 0;
-
-  constructor(path: string) {
-    this.#path = path;
-  }
 
   /** Adds the entry of a line. Returns why the line is refused, or undefined. */
   read(whole: string): string | undefined {
@@ -129,7 +124,7 @@ class LineReader {
     }
     let content: unknown;
     try {
-      content = parseJson(body, `${this.#path}, line ${this.entries.length + 1}`);
+      content = parseJson(body);
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       return `it is no entry of a log: ${error.message}`;

@@ -1,5 +1,5 @@
-/** Reads a file, a pipe or a device in chunks, up to a limit. */
-import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
+/** Reads the bytes of a file or a pipe, up to a limit. A read from a pipe waits for its writer, as `cat` does. */
+import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { InputError, said } from "../../checker/util/errors.ts";
 import { formatSize } from "../../output/input/limits.ts";
 
@@ -13,57 +13,58 @@ export interface InputFile {
   readonly remedy: string;
 }
 
-/** How long a pipe may be without a writer before its first byte, in milliseconds. */
-const writerWaitMs = 3_000;
-
 /**
- * The bytes of a file. Each chunk is overwritten by the next.
+ * The bytes of a file.
  *
  * @throws InputError with the code of the file if it cannot be read or is too large
  */
-export function* readBytes({ path, absolute, mostBytes, code, remedy }: InputFile): Generator<Uint8Array, void> {
-  const refuse = (why: string): InputError => new InputError(code, `${path} cannot be read: ${why}\n${remedy}`);
-  const tooLarge = `it is larger than the limit of ${formatSize(mostBytes)}`;
-  const chunk = new Uint8Array(2 ** 18);
-  let file: number | undefined;
+export function readBytes(file: InputFile): Uint8Array {
   try {
-    // Otherwise a named pipe without a writer blocks forever.
-    file = openSync(absolute, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-    const status = fstatSync(file);
-    if (status.size > mostBytes) throw refuse(tooLarge);
-    const end = performance.now() + writerWaitMs;
+    checkFile(file);
+    const bytes = readFileSync(file.absolute);
+    // A pipe has no size before it is read.
+    checkSize(bytes.length, file);
+    return bytes;
+  } catch (error) {
+    throw error instanceof InputError ? error : refuse(file, reason(error));
+  }
+}
+
+/** Like {@link readBytes}, for logs and checkpoints, which have gigabytes. Each chunk is overwritten by the next. */
+export function* readInChunks(file: InputFile): Generator<Uint8Array, void> {
+  const chunk = new Uint8Array(2 ** 18);
+  let descriptor: number | undefined;
+  try {
+    checkFile(file);
+    descriptor = openSync(file.absolute, "r");
     for (let total = 0; ; ) {
-      const length = readChunk(file, chunk);
+      const length = readSync(descriptor, chunk);
+      if (length === 0) return;
       total += length;
-      // Pipes and devices have no size.
-      if (total > mostBytes) throw refuse(tooLarge);
-      if (length > 0) yield chunk.subarray(0, length);
-      else if (total > 0 || !status.isFIFO()) return;
-      else if (performance.now() > end) throw refuse("it is a pipe to which nothing was written");
-      else pause();
+      checkSize(total, file);
+      yield chunk.subarray(0, length);
     }
   } catch (error) {
-    if (error instanceof InputError) throw error;
-    throw refuse((error as NodeJS.ErrnoException).code === "ENOENT" ? "there is no such file" : reason(error));
+    throw error instanceof InputError ? error : refuse(file, reason(error));
   } finally {
-    if (file !== undefined) closeSync(file);
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 
-/** Reads the next bytes, and waits while the writer of a pipe is busy. Returns their number: 0 at the end. */
-function readChunk(file: number, chunk: Uint8Array): number {
-  for (;;) {
-    try {
-      return readSync(file, chunk);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
-      pause();
-    }
-  }
+function checkFile(file: InputFile): void {
+  const status = statSync(file.absolute, { throwIfNoEntry: false });
+  if (status === undefined) throw refuse(file, "there is no such file");
+  if (status.isCharacterDevice() || status.isBlockDevice()) throw refuse(file, "it is a device, not a file or a pipe");
+  checkSize(status.size, file);
 }
 
-function pause(): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+function checkSize(bytes: number, file: InputFile): void {
+  const { mostBytes } = file;
+  if (bytes > mostBytes) throw refuse(file, `it is larger than the limit of ${formatSize(mostBytes)}`);
+}
+
+function refuse({ path, code, remedy }: InputFile, why: string): InputError {
+  return new InputError(code, `${path} cannot be read: ${why}\n${remedy}`);
 }
 
 /** Explains an error from the file system. */

@@ -3,34 +3,28 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { InputFile } from "./read-bytes.ts";
-import { isUtf16, readPieces, readText } from "./read-text.ts";
+import { readPieces, readText } from "./read-text.ts";
 
 const input = (path: string): InputFile => ({ path, absolute: path, mostBytes: 2 ** 22, code: "test", remedy: "" });
 
 const text = '{ "claim": "höchstens einer führt ✓" }\r\n';
-const little = Buffer.from(text, "utf16le");
-const big = Buffer.from(little).swap16();
 
 test.each([
-  ["UTF-8", Buffer.from(text), false],
-  ["UTF-8 with a mark", Buffer.from(`\uFEFF${text}`), false],
-  ["UTF-16, little end first, with a mark", Buffer.from(`\uFEFF${text}`, "utf16le"), true],
-  ["UTF-16, big end first, with a mark", Buffer.from(`\uFEFF${text}`, "utf16le").swap16(), true],
-  ["UTF-16, little end first", little, true],
-  ["UTF-16, big end first", big, true],
-])("a text in %s is read correctly", (_name, bytes, isWide) => {
+  ["UTF-8", Buffer.from(text)],
+  ["UTF-8 with a mark", Buffer.from(`\uFEFF${text}`)],
+  ["UTF-16, little end first, with a mark", Buffer.from(`\uFEFF${text}`, "utf16le")],
+  ["UTF-16, big end first, with a mark", Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
+])("a text in %s is read correctly", (_name, bytes) => {
   const file = join(mkdtempSync(join(tmpdir(), "interregnum-text-")), "file");
   writeFileSync(file, bytes);
   expect(readText(input(file))).toBe(text);
   expect([...readPieces(input(file))].join("")).toBe(text);
-  expect(isUtf16(file)).toBe(isWide);
 });
 
 test("an empty file gives an empty text", () => {
   const file = join(mkdtempSync(join(tmpdir(), "interregnum-text-")), "file");
   writeFileSync(file, "");
   expect(readText(input(file))).toBe("");
-  expect(isUtf16(file)).toBe(false);
 });
 
 test("a character that lies in two chunks is kept", () => {

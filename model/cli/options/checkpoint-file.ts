@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
-import { readBytes, reason } from "../input/read-bytes.ts";
+import { readInChunks, reason } from "../input/read-bytes.ts";
 
 /** The path of a file as the user typed it, and as an absolute path. */
 export interface CheckpointPath {
@@ -86,7 +86,7 @@ export function writeWhole({ absolute }: CheckpointPath, chunks: Iterable<Uint8A
  * @throws InputError with the code `checkpoint-file` if it cannot be read
  */
 export function readChunks({ path, absolute }: CheckpointPath): Iterable<Uint8Array> {
-  return readBytes({
+  return readInChunks({
     path: `check: --resume ${path}`,
     absolute,
     mostBytes: Number.POSITIVE_INFINITY,

@@ -46,7 +46,7 @@ export function isRefusal(data: unknown): data is Refusal {
 export function readPart(text: string, place: string, remedy: string): Part {
   let content: unknown;
   try {
-    content = parseJson(text, place);
+    content = parseJson(text);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     const why = error.message.replaceAll(/\s+/g, " ");

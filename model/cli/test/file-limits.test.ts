@@ -41,8 +41,8 @@ describe.each([["replay"], ["merge"], ["validate"], ["run", "raft", "--script"]]
     expect(await run(...command, "huge")).toEqual(refusal("huge cannot be read: it is larger than the limit of"));
   });
 
-  test.skipIf(process.platform === "win32")("an endless device", { tags: "long" }, async () => {
-    expect(await run(...command, "/dev/zero")).toEqual(refusal("than the limit of"));
+  test.skipIf(process.platform === "win32")("an endless device", async () => {
+    expect(await run(...command, "/dev/zero")).toEqual(refusal("/dev/zero cannot be read: it is a device"));
   });
 
   test("a directory without what it reads", async () => {
@@ -52,15 +52,15 @@ describe.each([["replay"], ["merge"], ["validate"], ["run", "raft", "--script"]]
 
 describe.each(["replay", "merge"])("%s refuses JSON", (command) => {
   test.each([
-    ["that is nested too deeply", "[".repeat(1e6), "nested more than 500 deep at position 500"],
-    ["with an infinite number", '{"a":1e999}', "the number at position 5 is too large"],
+    ["that is nested too deeply", "[".repeat(1e5) + "]".repeat(1e5), "nested more than 500 deep"],
+    ["with an infinite number", '{"a":1e999}', "a number beyond 1.7e308"],
     ["that is empty", "\n", "it is empty"],
   ])("%s", async (_, text, why) => {
     expect(await run(command, write("bad.json", text))).toEqual(refusal(why));
   });
 
-  test("that is small, and would fill the heap", { tags: "long" }, () => {
-    const file = write("dense.json", `[${"{},".repeat(3e6)}{}]`);
+  test("that is too large for the heap", { tags: "long" }, () => {
+    const file = write("large.json", JSON.stringify("x".repeat(6e7)));
     expect(runWithHeap(128, command, file)).toEqual(refusal("[input-memory]"));
   });
 });
@@ -73,9 +73,12 @@ describe.skipIf(process.platform === "win32")("A pipe", () => {
     expect(JSON.parse(out.toString())).toEqual(JSON.parse((await run("replay", trace, "--json")).out));
   });
 
-  test("without a writer is refused", { tags: "long" }, async () => {
-    execFileSync("mkfifo", [join(directory, "pipe")]);
-    expect(await run("merge", "pipe")).toEqual(refusal("a pipe to which nothing was written"));
+  test("with a name is read when its writer comes", { tags: "long" }, async () => {
+    const trace = join(released, "partition.trace.json");
+    const line = 'mkfifo pipe; (sleep 1; cat "$0" > pipe) & "$1" "$2" replay pipe --json';
+    const args = ["-c", line, trace, process.execPath, join(root, "model/cli/bin.js")];
+    const out = execFileSync("sh", args, { cwd: directory });
+    expect(JSON.parse(out.toString())).toEqual(JSON.parse((await run("replay", trace, "--json")).out));
   });
 });
 

@@ -1,7 +1,7 @@
 /** Parses JSON from a file within the limits, and compares it with a schema. */
 import * as v from "valibot";
 import { shown } from "../../checker/util/errors.ts";
-import { checkHeap, mostLevels } from "./limits.ts";
+import { mostLevels } from "./limits.ts";
 
 /** A schema that only accepts values of type `T`. The compiler checks that the two agree. */
 export type Schema<T> = v.GenericSchema<unknown, T>;
@@ -54,64 +54,21 @@ function describeValue(value: unknown): string {
 }
 
 /**
- * Parses JSON, unless it is nested too deeply or would fill the heap.
+ * Parses JSON.
  *
- * @param place - the file, and the line if there is one
  * @throws SyntaxError if it is not JSON, or is beyond the limits
- * @throws InputError `input-memory` if the heap is too small
  */
-export function parseJson(text: string, place: string): unknown {
-  const bytes = estimateHeap(text);
-  // Measuring the heap takes longer than parsing a line of a log.
-  if (bytes > 2 ** 16) checkHeap(place, bytes);
+export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new SyntaxError("it is empty");
-  return JSON.parse(text) as unknown;
+  const content: unknown = JSON.parse(text);
+  checkLimits(content, 0);
+  return content;
 }
 
-const [quote, backslash, comma, colon, openList, closeList, openObject, closeObject, zero, nine] = [
-  ...'"\\,:[]{}09',
-].map((letter) => letter.charCodeAt(0)) as [
-  number,
-  number,
-  number,
-  number,
-  number,
-  number,
-  number,
-  number,
-  number,
-  number,
-];
-
-const numberToken = /[\d.eE+-]+/y;
-
-/**
- * Estimates the bytes of heap for the value of a text, the copy that its schema makes, and its text with indentation.
- * The size of a text says little: `{},` has 3 bytes and takes 64.
- *
- * @throws SyntaxError if it is nested too deeply, or has a number that JavaScript reads as infinite
- */
-function estimateHeap(text: string): number {
-  let bytes = 0;
-  let level = 0;
-  for (let at = 0; at < text.length; at++) {
-    const letter = text.charCodeAt(at);
-    if (letter === quote) {
-      const start = at;
-      for (at++; at < text.length && text.charCodeAt(at) !== quote; at++) if (text.charCodeAt(at) === backslash) at++;
-      bytes += 16 + 8 * (at - start);
-    } else if (letter === openList || letter === openObject) {
-      if (++level > mostLevels) throw new SyntaxError(`it is nested more than ${mostLevels} deep at position ${at}`);
-      bytes += 128 + 8 * level;
-    } else if (letter === closeList || letter === closeObject) level = Math.max(0, level - 1);
-    else if (letter === comma || letter === colon) bytes += 40 + 4 * level;
-    else if (letter >= zero && letter <= nine) {
-      numberToken.lastIndex = at;
-      const [token] = numberToken.exec(text)!;
-      if (Number(token) === Number.POSITIVE_INFINITY)
-        throw new SyntaxError(`the number at position ${at} is too large`);
-      at += token.length - 1;
-    }
-  }
-  return bytes;
+/** The functions that read a value are recursive, and cannot write an infinite number back as JSON. */
+function checkLimits(value: unknown, level: number): void {
+  if (typeof value === "number" && !Number.isFinite(value)) throw new SyntaxError("it has a number beyond 1.7e308");
+  if (typeof value !== "object" || value === null) return;
+  if (level === mostLevels) throw new SyntaxError(`it is nested more than ${mostLevels} deep`);
+  for (const part of Object.values(value)) checkLimits(part, level + 1);
 }

@@ -53,7 +53,7 @@ export function refuseShape(path: string, problem: string): InputError {
 
 function parseFile(text: string, path: string): unknown {
   try {
-    return parseJson(text, path);
+    return parseJson(text);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw new InputError(

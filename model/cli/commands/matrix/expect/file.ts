@@ -74,7 +74,7 @@ export function readTable(file: TableFile, entries: readonly Entry[]): Table {
   if (!exists(file)) throw refuse("expect-missing", "does not exist", "Write it with this command, and commit it:");
   const text = readWhole(file);
   if (/^<{7} /m.test(text)) throw refuseDamaged("it has the marks of a conflict in a merge");
-  const content = readJson(text, file);
+  const content = readJson(text);
   if (content instanceof SyntaxError) throw refuseDamaged(`it is no JSON: ${content.message.replaceAll(/\s+/g, " ")}`);
   if (v.is(v.object({ format: v.number() }), content) && content.format > format)
     throw refuse(
@@ -126,9 +126,9 @@ function readWhole({ path, absolute }: TableFile): string {
 }
 
 /** The value of the file, or why it is no JSON. */
-function readJson(text: string, file: TableFile): unknown {
+function readJson(text: string): unknown {
   try {
-    return parseJson(text, file.path);
+    return parseJson(text);
   } catch (error) {
     if (error instanceof SyntaxError) return error;
     throw error;
@@ -215,7 +215,7 @@ export function checkReplaceable(file: TableFile): void {
 
 /** The options of the table that an update replaces, if it can be read and they are others. */
 export function findOtherOptions(file: TableFile): string | undefined {
-  const content = exists(file) ? readJson(readWhole(file), file) : undefined;
+  const content = exists(file) ? readJson(readWhole(file)) : undefined;
   const isOther = v.is(v.object({ options: v.string() }), content) && content.options !== writeOptions(file.call);
   return isOther ? printable(content.options) || "no options" : undefined;
 }
