@@ -30,14 +30,18 @@ export function offerToImport(): void {
 export function offerToRequire(): void {
   if (isOffered.toRequire) return;
   isOffered.toRequire = true;
-  const loader = Module as unknown as { _resolveFilename(request: string, ...rest: readonly unknown[]): string };
+  const loader = Module as unknown as {
+    _resolveFilename(request: string, parent: Module | null | undefined, ...rest: readonly unknown[]): string;
+  };
   const resolve = loader._resolveFilename.bind(loader);
   const { resolve: resolveHere } = createRequire(import.meta.url);
-  loader._resolveFilename = (request, ...rest) => {
+  loader._resolveFilename = (request, parent, ...rest) => {
     try {
-      return resolve(request, ...rest);
+      return resolve(request, parent, ...rest);
     } catch (error) {
-      if (!offeredImports.test(request) || !isMissing(error)) throw error;
+      // `resolveHere` comes back to this function.
+      const isFromHere = parent?.filename === offeringFile;
+      if (isFromHere || !offeredImports.test(request) || !isMissing(error)) throw error;
       return resolveHere(request);
     }
   };
