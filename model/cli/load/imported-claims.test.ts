@@ -149,7 +149,8 @@ test("a copy keeps its verdicts if no answer depends on the text that it has rep
 
 test("a copy is warned of a switch that it has removed, but not of one that it has turned off", () => {
   const { model } = registry["token-ring"]!;
-  const warn = (parameters: object): readonly string[] => listLostSwitches({ ...model, parameters });
+  const copy = { ...model, protocol: { ...model.protocol } };
+  const warn = (parameters: object): readonly string[] => listLostSwitches({ ...copy, parameters });
   expect(warn({ skip: true, regenerate: true })).toEqual([expect.stringContaining("“generations” of token-ring")]);
   expect(warn({ generations: false, skip: true, regenerate: true })).toEqual([]);
   expect(Object.values(registry).flatMap((builtIn) => listLostSwitches(builtIn.model))).toEqual([]);
