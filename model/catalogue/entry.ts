@@ -60,7 +60,7 @@ export interface MissingFault {
   readonly option: string;
   /** Set if some other fault of the crisis can still happen. */
   readonly isPartOfCrisis?: true;
-  /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
+  /** Set if the options leave no scenario for the row at all. */
   readonly isImpossible?: true;
 }
 
@@ -96,16 +96,11 @@ export function hasItsFault({ missingFault }: Entry): boolean {
 
 /** The bounds that the checker has chosen for a row of an expected table. */
 export interface RecordedBounds {
-  /** Whether version 0.4.0 has written the table. The row then gets only the searches of that version. */
-  readonly isEarlier?: boolean;
-  readonly recovers?: boolean;
   /** The amount of each fault in the row. */
   readonly faults?: Readonly<Record<string, number>> | undefined;
   readonly leaders?: HeldWithin | undefined;
   readonly own?: HeldWithin | undefined;
   readonly recovery?: Scenario["bounds"] | undefined;
-  /** Whether one of the protocol's own claims has the answer *can recover*. */
-  readonly hasOwnWayBack?: boolean;
 }
 
 /**

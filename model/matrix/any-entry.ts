@@ -76,15 +76,13 @@ export function* decideClaims(
   { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
   const limits = limit();
-  const isAccepted = entry.recorded?.hasOwnWayBack === true;
-  const look = entry.recorded?.isEarlier === true ? { isSearched: false } : { isAccepted };
   const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isEnough) => {
     const keepsLimit = isEnough || (isTooLarge && recorded === undefined);
     const options = chooseOptions(entry, limits, { keepsLimit });
     return decideWithStore(model, entry, function* (asked, scenario) {
       const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
       if (!hasOutlook) return first;
-      const second = yield* addOutlook(asked, first, { ...options, ...limit() }, look);
+      const second = yield* addOutlook(asked, first, { ...options, ...limit() });
       return yield* addWalksWithRequests(asked, second, { ...options, ...limit() });
     });
   });
@@ -128,13 +126,13 @@ export function* lengthenEntry(
   limits: Limits,
 ): Generator<Progress, Entry & Pick<Answer, "isFaultHarmless">> {
   const { model, scenario, parameters, fault, recorded, facts = createFacts() } = entry;
-  // Version 0.4.0 has left a pause as it was, and a pause has a note of its own if it is harmless.
-  const isPause = fault?.budget === "missedTicks";
-  if (fault === undefined || (isPause && recorded?.isEarlier === true)) return entry;
+  if (fault === undefined) return entry;
   const found = yield* lengthenFault({ model, options: { ...limits, parameters }, choice: { facts } }, scenario, fault);
   if (found !== null) return { ...entry, scenario: found };
   // Walks that see nothing are no reason to test less than an expected table has.
   const ticks = Math.max(scenario[fault.budget]!, recorded?.faults?.[fault.budget] ?? 0);
+  // A pause has a note of its own if it is harmless.
+  const isPause = fault.budget === "missedTicks";
   return { ...entry, scenario: { ...scenario, [fault.budget]: ticks }, ...(!isPause && { isFaultHarmless: true }) };
 }
 
@@ -273,10 +271,7 @@ function* decideRecovery(
   // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
   const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
   const most = isBrief && !model.epochs ? shorten(limits) : limit();
-  // Version 0.4.0 has said that a pause is survived only if that was decided for one which replaces a leader.
-  const needsFailover = asked.recorded?.isEarlier === true && asked.recorded.recovers === true;
-  const long = needsFailover ? (yield* lengthenEntry({ ...entry, recorded: {} }, limits)).scenario : scenario;
-  const recovery = yield* decideRecoveryOf({ ...entry, scenario: long }, most, isBrief);
+  const recovery = yield* decideRecoveryOf(entry, most, isBrief);
   const found = yield* addRecoveryOutlook(widened, { recovery, exploration, trial }, limit());
   if (widened === asked || found.recovery === "never again") return { trial, recovery: without(found) };
   // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.

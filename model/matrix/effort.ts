@@ -1,36 +1,17 @@
 /** The options and the limits of the searches for a cell that is not recorded. */
 import type { Entry } from "../catalogue/entry.ts";
-import { chooseEffort, type Harder, measureEffort } from "../checker/decide/index.ts";
-import type { DecideOptions, Decision, Limits } from "../checker/index.ts";
+import { chooseEffort, measureEffort } from "../checker/decide/index.ts";
+import type { DecideOptions, Limits } from "../checker/index.ts";
 
 /** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
 export function chooseOptions(
-  { scenario, parameters, given = [], facts, graphs, fault, recorded }: Entry,
+  { scenario, parameters, given = [], facts, graphs, fault }: Entry,
   limits: Limits,
   { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
 ): DecideOptions {
-  // A table of version 0.4.0 has accepted nothing that only a later search finds.
-  const wasTried = ({ change, way, scenario: harder }: Harder, { verdicts, stopped }: Decision): boolean => {
-    if (way === "glance" || way === "pursuit") return false;
-    if (change !== "longer fault") return change !== "requests" || !isRecovery || stopped === null;
-    if (fault!.budget !== "missedTicks" || way === "walks") return fault!.budget === "missedTicks";
-    return (
-      harder.requests === scenario.requests &&
-      (!isRecovery || verdicts.every(({ verdict }) => verdict.startsWith("holds")))
-    );
-  };
   const choice = { ...chooseEffort(limits, keepsLimit), facts };
   const triesRequests = !given.includes("requests");
-  return {
-    ...limits,
-    parameters,
-    fault,
-    isRecovery,
-    triesRequests,
-    graphs,
-    choice,
-    ...(recorded?.isEarlier && { mayTry: wasTried }),
-  };
+  return { ...limits, parameters, fault, isRecovery, triesRequests, graphs, choice };
 }
 
 /** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */

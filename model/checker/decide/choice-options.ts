@@ -4,10 +4,9 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Limits } from "../state-space/limits.ts";
-import type { Decision } from "./decision.ts";
 import type { EpochGraphs } from "./epoch-graphs.ts";
 import type { Facts } from "./facts.ts";
-import type { Harder, OpenFault } from "./harder.ts";
+import type { OpenFault } from "./harder.ts";
 
 /** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
 export interface DecideOptions extends ExploreOptions {
@@ -41,12 +40,6 @@ export interface DecideOptions extends ExploreOptions {
    * @internal
    */
   readonly isRecovery?: boolean;
-  /**
-   * Leaves out the harder scenarios that an expected table has not had.
-   *
-   * @internal
-   */
-  readonly mayTry?: (harder: Harder, known: Decision) => boolean;
   /**
    * The claim whose violation is the worst answer. No further search begins after it.
    *

@@ -82,7 +82,6 @@ const decideKeys: readonly (keyof DecideOptions)[] = [
   "recorded",
   "fault",
   "isRecovery",
-  "mayTry",
   "worst",
   "graphs",
   "choice",

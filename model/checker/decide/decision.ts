@@ -45,7 +45,7 @@ export interface Decision extends Exploration {
   readonly pauseWithoutFailover?: number;
   /** The bounds of the scenario, if a verdict depends on them and no leader was seen to be replaced within them. */
   readonly boundsWithoutFailover?: Scenario["bounds"];
-  /** Set if a verdict rests on a given or recorded bound on messages that cuts the faults short: that, and what they need. */
+  /** Set if a verdict rests on a given bound on messages that cuts the faults short: that, and what they need. */
   readonly boundWithoutRoom?: { readonly inflight: number; readonly needed: number };
   /** The claims that were not decided for all epochs, because they read one and lack the mark `relativeEpochs`. */
   readonly unmarked?: readonly string[];

@@ -52,11 +52,9 @@ interface Look {
   readonly scenario?: Scenario;
   /** The bounds that were chosen for safety; without them, low ones are chosen. */
   readonly bounds?: Bounds | undefined;
-  /** Whether a search within bounds follows the walks; by default, unless the plan has seen all states within its own. */
+  /** Whether a search within bounds follows the walks even if the plan has seen all states within its own. */
   readonly isSearched?: boolean;
   readonly isWalked?: (claim: string) => boolean;
-  /** Whether an expected table has accepted a way back. Its bound on messages then needs no room for the faults. */
-  readonly isAccepted?: boolean;
 }
 
 /** Takes long walks, and searches within bounds with far more work. Yields progress. */
@@ -64,7 +62,7 @@ export function* addOutlook(
   model: Model,
   given: Decision,
   asked: DecideOptions,
-  { scenario = given.scenario, bounds, isSearched, isWalked = () => true, isAccepted = false }: Look = {},
+  { scenario = given.scenario, bounds, isSearched = false, isWalked = () => true }: Look = {},
 ): Generator<Progress, Decision> {
   const inquiry = new Inquiry(checkModel(model, "decide"), scenario, asked, choosing);
   const open = listOpen(given, asked);
@@ -73,7 +71,7 @@ export function* addOutlook(
   const addsRequests = asked.triesRequests !== false && hasRequests(model, given);
   const claims = inquiry.claims.filter(isLiveness).filter(({ name }) => open.includes(name));
   const walked = claims.filter(({ name, kind }) => kind !== "recoverable" && isWalked(name));
-  const long = { ...lengthenOnce(inquiry, given), ...(addsRequests && { requests: mostRequests }) };
+  const long = { ...lengthenOnce(inquiry), ...(addsRequests && { requests: mostRequests }) };
   let decision = given;
   for (const claim of walked) {
     const longWalk = yield* findLongRun(model, long, claim, asked);
@@ -83,7 +81,8 @@ export function* addOutlook(
   const isAnswered = walked.length > 0 && decision.verdicts.filter(({ longWalk }) => longWalk).length === walked.length;
   // Without time, nearly every election can go on forever, and no bound on epochs makes the states finite.
   if (isAnswered && scenario.timing !== "timely") return decision;
-  if (!(isSearched ?? (!isFinished(given) || (addsRequests && given.requests?.explored === 0)))) return decision;
+  const lacksRequests = addsRequests && given.requests?.explored === 0;
+  if (!isSearched && isFinished(given) && !lacksRequests) return decision;
   const limits = { ...share(asked), maxStates: inquiry.statesOfAFurtherSearch, staysAfter: false };
   const effort = chooseEffort(limits);
   const statesUntilFailover = Math.max(limits.maxStates, effort.statesUntilFailover! / (isAnswered ? 4 : 1));
@@ -100,8 +99,8 @@ export function* addOutlook(
     const ways = holding.filter(({ kind }) => kind === "recoverable");
     // The added request may be the only way back. Recovery has further claims, which would show that.
     if (ways.length > 0 && requests > scenario.requests && asked.isRecovery !== true) continue;
-    const isKept = isAccepted || asked.recorded !== undefined || "inflight" in scenario.bounds;
-    const hasRoom = isKept || found.exhaustive || findMissingRoom(model, found.scenario, asked.parameters) === null;
+    const isGiven = "inflight" in scenario.bounds;
+    const hasRoom = isGiven || found.exhaustive || findMissingRoom(model, found.scenario, asked.parameters) === null;
     for (const { claim } of hasRoom ? ways : []) decision = note(decision, claim, { wayBack: found.scenario });
     const isWhole =
       found.exhaustive && holding.length === left.length && !decision.verdicts.some(({ longWalk }) => longWalk);
@@ -134,10 +133,10 @@ export function* addWalksWithRequests(
 }
 
 /** The scenario with a longer fault, unless the user has set its ticks. */
-function lengthenOnce({ scenario, fault, asked }: Inquiry, known: Decision): Scenario {
+function lengthenOnce({ scenario, fault }: Inquiry): Scenario {
   if (fault === undefined) return scenario;
   const [long] = listHarder(scenario, openFault(fault.budget, scenario[fault.budget]!), false);
-  return asked.mayTry?.(long!, known) === false ? scenario : long!.scenario;
+  return long!.scenario;
 }
 
 function note(decision: Decision, name: string, fields: Partial<Verdict>): Decision {

@@ -102,20 +102,28 @@ describe("If the checker must bound the messages in flight,", { tags: "long" }, 
     ]);
   });
 
-  test.each([
-    ["given", { ...late, bounds: narrow }, options],
-    ["recorded", late, { ...options, recorded: { claims: ["good"], bounds: narrow } }],
-  ])("a bound that is %s keeps its verdict, and gets a note", (_, scenario, asked) => {
-    const { verdicts, boundWithoutRoom } = decide(chatty, scenario, asked);
+  test("a bound that is given keeps its verdict, and gets a note", () => {
+    const { verdicts, boundWithoutRoom } = decide(chatty, { ...late, bounds: narrow }, options);
     expect([verdicts[0]!.verdict, boundWithoutRoom?.inflight]).toEqual(["holds within bounds", 2]);
   });
 
-  test.each([false, true])("a way back without room counts only if a table has accepted it: %s", (isAccepted) => {
+  test.each([
+    [0, "holds within bounds"],
+    [4, "undecided"],
+  ])("with %i late ticks, a claim within the bound of an expected table is %s", (lateTicks, verdict) => {
+    const recorded = { claims: ["good"], bounds: narrow };
+    expect(decide(chatty, { ...base, lateTicks }, { ...options, recorded }).verdicts).toMatchObject([{ verdict }]);
+  });
+
+  test.each([
+    [0, true],
+    [4, false],
+  ])("with %i late ticks, a way back within the bound of an expected table counts: %s", (lateTicks, counts) => {
     const model = { ...chatty, claims: [recoverable("any", () => true)] };
     const asked = { ...options, triesRequests: false };
-    const look = { bounds: narrow, isAccepted };
-    const { verdicts } = finish(addOutlook(model, decide(model, late, asked), asked, look));
-    expect(verdicts[0]!.wayBack !== undefined).toBe(isAccepted);
+    const decision = decide(model, { ...base, lateTicks }, asked);
+    const { verdicts } = finish(addOutlook(model, decision, { ...asked, recorded: { claims: [], bounds: narrow } }));
+    expect(verdicts[0]!.wayBack !== undefined).toBe(counts);
   });
 });
 

@@ -99,13 +99,13 @@ describe("A second timeout, which only a longer fault reaches,", () => {
     });
   }
 
-  test("does not fail a table of 0.4.0, which has had no faster clock", async () => {
+  test("also fails a table that was written with fewer searches, and says so", async () => {
     const question = `matrix ${save("second", source)} --nodes 2 --crisis fast-clock --safe --expect ./second.json`;
     await run(`${question} --update`);
     editTable("second.json", (text) => text.replace('"violated"', '"holds"'));
     expect(await run(question)).toMatchObject({ status: 1 });
     editTable("second.json", (text) => text.replace('"searches": 2,', ""));
-    expect(await run(question)).toMatchObject({ status: 0, out: expect.stringContaining("version 0.4.0") });
+    expect(await run(question)).toMatchObject({ status: 1, out: expect.stringContaining("fewer searches") });
   });
 });
 
@@ -232,12 +232,12 @@ describe("A process that returns from a partition with a higher term, and is ign
     );
   });
 
-  test("fails the table of the correct protocol, unless 0.4.0 has written that", { tags: "gate" }, async () => {
+  test("fails the table of the correct protocol, however old that is", { tags: "gate" }, async () => {
     const options = "--safe --max-states 5000 --expect ./sticky.json";
     await run(`matrix ${ask()} ${options} --update`);
     const out = expect.stringMatching(/was undecided, is now may\s+loop/);
     expect(await run(`matrix ${ask("lead")} ${options}`)).toMatchObject({ status: 1, out });
     editTable("sticky.json", (text) => text.replace('"searches": 2,', ""));
-    expect(await run(`matrix ${ask("lead")} ${options}`)).toMatchObject({ status: 0, out });
+    expect(await run(`matrix ${ask("lead")} ${options}`)).toMatchObject({ status: 1, out });
   });
 });

@@ -128,7 +128,7 @@ export const boundedMessages: Stage = {
   },
 };
 
-/** Searches the bounds within which claims have held before. They must still let a leader be replaced. */
+/** Searches the bounds within which claims have held before. They must still let a leader be replaced, and have room. */
 export const recordedBounds: Stage = {
   applies(inquiry) {
     const { asked, finite, coverage, isCoverageEnough } = inquiry;
@@ -144,7 +144,7 @@ export const recordedBounds: Stage = {
     if (hasRisen || choice.statesUntilFailover === options.maxStates)
       inquiry.keep(yield* inquiry.begin(inquiry.finite, { findsGrowth: false }, bounds).spending(mostWork), bounds);
     if (inquiry.coverage === null && !inquiry.isOver) yield* searchFar(inquiry, choice.statesUntilFailover!, true);
-    inquiry.isCoverageEnough = inquiry.coverage !== null && (yield* isWideEnough(inquiry, bounds, mostStates));
+    inquiry.isCoverageEnough = inquiry.coverage !== null && (yield* isEnoughForVerdicts(inquiry, bounds, mostStates));
   },
 };
 
@@ -298,10 +298,10 @@ function isWideEnough(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Gen
   return isReplacedWithin(inquiry, inquiry.narrow(bounds), maxStates);
 }
 
-/** Whether chosen bounds have room for the faults. A bound that is given or recorded is kept, and only gets a note. */
+/** Whether chosen bounds have room for the faults. A bound that is given is kept, and only gets a note. */
 function hasRoom(inquiry: Inquiry, bounds: Bounds): boolean {
-  const { model, options, asked } = inquiry;
-  if (!("inflight" in bounds) || bounds === asked.recorded?.bounds) return true;
+  const { model, options } = inquiry;
+  if (!("inflight" in bounds)) return true;
   return findMissingRoom(model, inquiry.narrow(bounds), options.parameters) === null;
 }
 

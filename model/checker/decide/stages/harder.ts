@@ -73,7 +73,7 @@ export const harderScenarios: Stage = {
     for (const harder of all) {
       if (inquiry.hasWorstAnswer) break;
       const claims = selectClaims(inquiry, harder, tried).map(({ claim }) => claim);
-      if (claims.length === 0 || inquiry.isInterrupted || asked.mayTry?.(harder, inquiry.decision!) === false) continue;
+      if (claims.length === 0 || inquiry.isInterrupted) continue;
       const searches = yield* { search, walks: walk, glance, pursuit: pursue }[harder.way](
         inquiry,
         harder,

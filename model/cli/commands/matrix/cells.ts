@@ -3,7 +3,7 @@
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../spec/claims/fencing.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
-import { findSource, isOpenClaim, tickBudgets } from "../../../checker/decide/index.ts";
+import { findSource, isOpenClaim } from "../../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
 import {
   type Decision,
@@ -59,10 +59,7 @@ export interface CellScope {
 }
 
 /** A cell of this run or of an expected table. */
-export interface PlainCell extends CellScope, Mark {
-  /** Set if a claim holds without requests, and may loop with them. No expected table stores this. */
-  readonly needsRequest?: true;
-}
+export interface PlainCell extends CellScope, Mark {}
 
 /** A cell as JSON has it. An expected table has a line for each. */
 export interface CellRecord extends CellScope {
@@ -188,11 +185,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   if (word === "can recover") return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
   const listDecisive = (): readonly number[] => listDecisiveSteps(entry.own!, source.scenario, verdict);
   const run = findLongRunOf(verdict, own.scenario);
-  if (run !== undefined) {
-    const reason = { words: describeLongRun(run), trace: run.trace, listDecisive };
-    const hasSameFault = tickBudgets.every((budget) => run.scenario[budget] === own.scenario[budget]);
-    return { ...cell, reason, ...(verdict.isWholeWithoutRequests && hasSameFault && { needsRequest: true }) };
-  }
+  if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace, listDecisive } };
   if (word !== "violated") return cell;
   const command = `${commandForRun(asExplored(entry, source), verdict)}${writeFairness(entry, verdict)} ${selectClaim(entry, claim)}`;
   return { ...cell, reason: { ...explain(verdict, command), listDecisive } };

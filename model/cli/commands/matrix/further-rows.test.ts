@@ -168,7 +168,7 @@ describe("A small protocol", { tags: "gate" }, () => {
     ]);
   });
 
-  test("passes a table without the further rows, and is compared with one that has them", async () => {
+  test("is compared in the further rows, and must keep its promises there if the table lacks them", async () => {
     const options = `--safe --expect ${table}`;
     await matrix(refusesFour, `${options} --update`);
     expect((await matrix(refusesFour, options)).status).toBe(0);
@@ -178,7 +178,8 @@ describe("A small protocol", { tags: "gate" }, () => {
     const whole = JSON.parse(readFileSync(table, "utf8"));
     writeFileSync(table, JSON.stringify({ ...whole, cells: whole.cells.slice(0, 2 * 15) }));
     const out = expect.stringMatching(/lacks these rows.*four nodes/s);
-    expect(await matrix(failsWithFour, options)).toMatchObject({ status: 0, out });
+    expect(await matrix(right, options)).toMatchObject({ status: 0, out });
+    expect(await matrix(failsWithFour, options)).toMatchObject({ status: 1, out });
   });
 
   test.each([needsOneFault, refusesFour])("has the same report from merged parts (%#)", async (source) => {

@@ -112,27 +112,25 @@ describe("If the options remove the fault of a row", () => {
     expect(page).not.toContain("| store crash |");
   });
 
-  test("an expected table that has the row still opens, and the row is only mentioned", async () => {
+  test("an expected table opens if it has answers in the row, which are then no longer decided", async () => {
     await run(`matrix ${both} --expect spared.json --update`);
     const table = JSON.parse(read("spared.json"));
     expect(table.cells.map(({ crisis }: CellRecord) => crisis)).not.toContain("store crash");
     expect((await run(`matrix ${both} --expect spared.json`)).status).toBe(0);
-    // Version 0.5.0 has written the answers of a client's crash.
     const copies = table.cells.map((cell: CellRecord) => ({ ...cell, crisis: "store crash" }));
     writeFileSync(join(directory, "spared.json"), JSON.stringify({ ...table, cells: [...table.cells, ...copies] }));
     const { status, out } = await run(`matrix ${both} --expect spared.json`);
-    expect([status, out]).toEqual([0, expect.stringContaining("The row store crash has no answer")]);
+    expect([status, out]).toEqual([3, expect.stringContaining("The row store crash has no answer")]);
   });
 
-  test("without another row, no table is written, and an earlier table is not said to be as expected", async () => {
+  test("without another row, no table is written, and a table with answers does not pass", async () => {
     const update = await run(`matrix ${spared} --expect empty.json --update --junit empty.xml`);
     expect([update.status, existsSync(join(directory, "empty.json"))]).toEqual([3, false]);
     expect(read("empty.xml")).toContain('<skipped message="not tested');
-    // Version 0.5.0 has written the answers of a client's crash.
     await run(`matrix ${lock} --crashing 2,3 --crisis leader-crash --expect empty.json --update`);
     writeFileSync(join(directory, "empty.json"), read("empty.json").replaceAll(/leader([ -]crash)/g, "store$1"));
     const { status, out } = await run(`matrix ${spared} --expect empty.json`);
-    expect([status, out]).toEqual([0, expect.stringContaining("Nothing was compared with empty.json")]);
+    expect([status, out]).toEqual([3, expect.stringContaining("--expect empty.json --update")]);
   });
 });
 
@@ -192,10 +190,10 @@ describe("If the options remove only a part of the faults of a crisis", () => {
     expect(await compare(source)).toBe(0);
   });
 
-  test("an earlier table that has answers in the row still guards them", async () => {
+  test("a table that has answers in the row does not pass, and a broken promise fails it", async () => {
     const asked = "--crisis crash-and-return --restarts 0 --crashing 2,3 --expect guarding.json";
-    await run(`matrix ${saveLock({})} --crisis leader-crash --crashing 2,3 --expect guarding.json --update`);
-    // Version 0.5.0 has written the answers of the crash alone.
+    const lock = saveLock({ claims: "kit.atMostOneLeads([calm, leaderCrash, crashAndReturn])" });
+    await run(`matrix ${lock} --crisis leader-crash --crashing 2,3 --expect guarding.json --update`);
     const earlier = {
       ...JSON.parse(read("guarding.json")),
       options: "--crashing 2,3 --crisis crash-and-return --restarts 0",
@@ -204,9 +202,10 @@ describe("If the options remove only a part of the faults of a crisis", () => {
       join(directory, "guarding.json"),
       JSON.stringify(earlier).replaceAll("leader crash", "crash and return"),
     );
-    const { status, out } = await run(`matrix ${saveLock({})} ${asked}`);
-    expect([status, out]).toEqual([0, expect.stringContaining("is compared only under the faults that are left")]);
-    const splitting = read(saveLock({})).replace("state.owner !== 0 && state.owner !== from", "false");
+    const { status, out } = await run(`matrix ${lock} ${asked} --junit guarding.xml`);
+    expect([status, out]).toEqual([3, expect.stringContaining("--expect guarding.json --update")]);
+    expect(read("guarding.xml")).toContain("<failure");
+    const splitting = read(lock).replace("state.owner !== 0 && state.owner !== from", "false");
     expect((await run(`matrix ${save(splitting)} ${asked}`)).status).toBe(1);
   });
 });
@@ -336,12 +335,12 @@ export default {
       `kit.sometimes("a client is down", (w) => w.processes[1].status === "down", { under: [leaderCrash] })`,
       "(not tested)",
     ],
-  ])("an expected table in which a leader crash stood for both still passes: %s", async (claims, answer) => {
+  ])("an expected table fails if it promises more for that crash than the claim does: %s", async (claims, answer) => {
     const line = `matrix ${saveLock({ claims })} --crisis store-crash --expect lapsed.json`;
     await run(`${line} --update`);
     writeFileSync(join(directory, "lapsed.json"), read("lapsed.json").replace(answer, "violated"));
     const { status, out } = await run(`${line} --json`);
-    expect([status, JSON.parse(out).differences]).toMatchObject([0, [{ change: "changed" }]]);
+    expect([status, JSON.parse(out).differences]).toMatchObject([1, [{ change: "worse" }]]);
   });
 
   test("recovery and the protocol's own claim assume the same restart, also under amnesia", {

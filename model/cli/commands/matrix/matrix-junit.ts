@@ -62,7 +62,7 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
     const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage, true);
     return { classname: cell.entry.row!, name: nameCell(cell), lines, ...result };
   });
-  for (const gone of differences?.filter(({ now, change }) => now === undefined && change === "worse") ?? [])
+  for (const gone of differences?.filter(({ now, change }) => now === undefined && change !== "better") ?? [])
     tests.push({ classname, name: nameCell(gone.before!), failed: describeDifference(gone) });
   // The claims of a recorded row have no cells.
   for (const { entry, exploration } of all.filter(({ own }) => own === undefined))

@@ -49,7 +49,7 @@ export async function runOne(
       rest.mostSeconds,
     );
   }
-  const job = { ...rest, entries: expectation?.entries ?? possible };
+  const job = { ...rest, entries: possible };
   // Parts of an earlier version could not ask for the notes, which were always printed then.
   const isOfOtherVersion = context.merged !== undefined && context.merged.interregnum !== build();
   const wanted = { trace: given.trace, notes: given.notes || isOfOtherVersion };

@@ -63,10 +63,14 @@ test("narrower or further bounds decide less, and another amount of the fault is
   expect(after({ faults: { missedTicks: 9 } })).toBe("changed");
 });
 
-test("a bound that cuts off only runs with more requests than the table has is only mentioned", () => {
-  const now = cell("claim", "holds ≤", { bounds: {} });
-  expect(rate([cell("claim", "holds")], [now])).toBe("changed");
-  expect(rate([cell("claim", "holds", { faults: { requests: 1 } })], [now])).toBe("undecided");
+test("a cell is no longer decided if runs with requests are not", () => {
+  expect(rate([cell("claim", "holds")], [cell("claim", "holds ≤", { bounds: {} })])).toBe("undecided");
+});
+
+test("a new row fails only by a broken promise, and a new cell of a known row by any failure", () => {
+  const known = cell("leaders", "one");
+  expect(rate([], [cell("recovery", "stuck")])).toBe("changed");
+  expect(rate([known], [known, cell("recovery", "stuck")])).toBe("worse");
 });
 
 test("a claim must not go, and a new one must keep its promise", () => {

@@ -1,14 +1,12 @@
 /** `matrix --expect`: compares the table of one protocol with a file, as a snapshot test does, or writes that file. */
 
-import { isClaimed } from "../../../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
 import { isFurther } from "../../../../catalogue/crises.ts";
-import { type Entry, hasItsFault, hasPartOfItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../../catalogue/missing-fault.ts";
 import type { HeldWithin } from "../../../../checker/decide/index.ts";
-import { circumstances, type Scenario, withWitnesses } from "../../../../checker/index.ts";
-import { checkModel } from "../../../../checker/semantics/check-model.ts";
+import type { Scenario } from "../../../../checker/index.ts";
 import type { CellResult } from "../../../../matrix/cell-result.ts";
 import { isBrokenPromise } from "../../../../matrix/marks.ts";
 import { wrapped } from "../../../../output/text/layout.ts";
@@ -19,8 +17,16 @@ import { describePause } from "../../../report/left-out.ts";
 import { warnOfBounds } from "../below-table.ts";
 import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
-import { compareTables, type Difference, type ExpectedCell, keyOf } from "./compare.ts";
-import { checkReplaceable, findOtherOptions, readTable, selectRows, type TableFile, writeTable } from "./file.ts";
+import { compareTables, type Difference, keyOf } from "./compare.ts";
+import {
+  checkReplaceable,
+  findOtherOptions,
+  readTable,
+  searches,
+  type Table,
+  type TableFile,
+  writeTable,
+} from "./file.ts";
 import { acceptanceLines, differenceLines } from "./report.ts";
 
 /** The end of a run with `--expect`. */
@@ -34,60 +40,43 @@ export interface Comparison {
 
 /** An expected table during a run. */
 export interface Expectation {
-  /** The rows to explore. */
-  readonly entries: readonly Entry[];
   /** By crisis: the bounds that are searched again. */
   readonly recorded: ReadonlyMap<string, RecordedBounds>;
-  /** What only a new table would have. */
+  /** What the rows or the table lack. */
   readonly notes: readonly string[];
   /** Compares the rows with the file, or writes it. */
   conclude(all: readonly CellResult[], refused: readonly Cell[], page: Page, wasInterrupted: boolean): Comparison;
 }
 
-const earlierNote =
-  "This table is from version 0.4.0, so only what that version searched can fail. --update adds longer faults, and more searches for claims about infinite runs.";
+const fewerSearchesNote =
+  "This table was written with fewer searches than today's, so a cell can differ although the protocol is the same. Read what they have found, and run --update to accept it.";
 
 /**
  * Reads the file, or checks that it can be written.
  *
  * @throws InputError if that fails
  */
-export function openExpectation(file: TableFile, asked: readonly Entry[], isUpdate: boolean): Expectation {
+export function openExpectation(file: TableFile, entries: readonly Entry[], isUpdate: boolean): Expectation {
   if (isUpdate) checkReplaceable(file);
-  const table = isUpdate ? undefined : readTable(file, asked.filter(hasItsFault));
-  const partial = asked.filter((entry) => hasPartOfItsFault(entry) && hasAnswer(entry, table?.cells ?? []));
-  const entries = asked.map((entry) => (partial.includes(entry) ? { ...entry, missingFault: undefined } : entry));
-  const compared = table === undefined ? entries : selectRows(file, table.cells, entries);
-  const lacking = entries
-    .filter((entry) => hasItsFault(entry) && !compared.includes(entry))
-    .map(({ crisis }) => crisis!);
+  const table = isUpdate ? undefined : readTable(file, entries.filter(hasItsFault));
   // `--nodes 3` is the same option as none, but leaves out a row.
   const isAsked = (cell: PlainCell): boolean =>
     !isFurther(cell) || entries.some(({ crisis }) => crisis === cell.crisis);
   const unanswered = entries.filter((entry) => !hasItsFault(entry));
   const isAnswered = (cell: PlainCell): boolean => !unanswered.some(({ crisis }) => crisis === cell.crisis);
-  const stored = (table?.cells ?? []).filter(isAsked).map((cell) => markLapsed(cell, entries));
+  const stored = (table?.cells ?? []).filter(isAsked);
   const expected = stored.filter(isAnswered);
-  const isEarlier = table !== undefined && table.searches === undefined;
   const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
   const notes = [
-    ...(isEarlier ? [earlierNote] : []),
-    ...partial.map(
-      ({ crisis, missingFault }) =>
-        `The row ${crisis} is compared only under the faults that are left: ${describeMissingFault(missingFault!)}. --update removes its answers.`,
-    ),
     ...unanswered.map(
       ({ crisis, missingFault }) =>
         `The row ${crisis} has no answer, so only a broken promise in it can count: ${describeMissingFault(missingFault!)}.`,
     ),
-    ...(lacking.length === 0
-      ? []
-      : [`The table lacks these rows, so they were not explored: ${lacking.join(", ")}. --update adds them.`]),
+    ...(table === undefined ? [] : describeAge(table, entries)),
   ];
   return {
-    entries: compared,
     notes,
-    recorded: new Map(entries.map((entry) => [entry.crisis!, { ...readBounds(entry, expected), isEarlier }])),
+    recorded: new Map(entries.map((entry) => [entry.crisis!, readBounds(entry, expected)])),
     conclude(all, refused, page, wasInterrupted) {
       if (wasInterrupted || all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "memory")) {
         const cause = wasInterrupted ? "The run was interrupted" : "The memory was full";
@@ -113,7 +102,8 @@ export function openExpectation(file: TableFile, asked: readonly Entry[], isUpda
         return { status: 0, lines: [...acceptanceLines(cells, file, page), ...replaced], differences: [] };
       }
       const ofBroken = stored.filter((cell) => broken.some((now) => keyOf(now) === keyOf(cell)));
-      const differences = compareTables([...expected, ...ofBroken], cells, witnesses, isEarlier);
+      const lost = listLostAnswers(stored.filter((cell) => !isAnswered(cell)));
+      const differences = [...compareTables([...expected, ...ofBroken], cells, witnesses), ...lost];
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
       const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));
@@ -128,17 +118,22 @@ export function openExpectation(file: TableFile, asked: readonly Entry[], isUpda
   };
 }
 
-/** Up to version 0.5.0, a row with only a part of its faults had answers. Such a table still guards them. */
-function hasAnswer({ crisis }: Entry, cells: readonly PlainCell[]): boolean {
-  return cells.some((cell) => cell.crisis === crisis && cell.column === "leaders" && cell.word !== "not tested");
+/** What a table lacks that an update would add. */
+function describeAge(table: Table, entries: readonly Entry[]): readonly string[] {
+  const rows = entries.filter(hasItsFault).map(({ crisis }) => crisis!);
+  const lacking = rows.filter((row) => !table.cells.some(({ crisis }) => crisis === row));
+  const aboutRows = `The table lacks these rows, so only a broken promise in them can count: ${lacking.join(", ")}. --update adds them.`;
+  return [...(table.searches < searches ? [fewerSearchesNote] : []), ...(lacking.length > 0 ? [aboutRows] : [])];
 }
 
-/** Up to version 0.5.0, premises did not tell the crash of the store from that of another process. */
-function markLapsed(cell: PlainCell, entries: readonly Entry[]): ExpectedCell {
-  const { own, scenario } = entries.find(({ crisis }) => crisis === cell.crisis) ?? {};
-  if (own?.store === undefined) return cell;
-  const claim = withWitnesses(checkModel(own, "matrix").claims).find(({ name }) => name === cell.claim);
-  return claim !== undefined && isClaimed(claim, circumstances(scenario!)) ? { ...cell, mayLapse: true } : cell;
+/**
+ * Nothing guards the answers that a table has for a row which has none now. So the comparison must not pass.
+ *
+ * @param stored - the cells of such rows
+ */
+function listLostAnswers(stored: readonly PlainCell[]): readonly Difference<Cell>[] {
+  const answers = stored.filter(({ column, word }) => column === "leaders" && word !== "not tested");
+  return answers.map((before) => ({ change: "undecided", before }));
 }
 
 /** The bounds that the checker has chosen for a row. Those that the user has given are among the options. */
@@ -154,14 +149,11 @@ function readBounds({ crisis, scenario }: Entry, expected: readonly PlainCell[])
   };
   const recovery = row.find((cell) => cell.column === "recovery" && cell.word === "can recover");
   const faults = expected.find((cell) => cell.crisis === crisis && cell.column === "leaders")?.faults;
-  const recovers = expected.some((cell) => cell.crisis === crisis && cell.word === "recovers");
   return {
     faults,
-    recovers,
     leaders: findHeld("leaders"),
     own: findHeld("claim"),
     recovery: recovery && chosenIn(recovery),
-    hasOwnWayBack: row.some((cell) => cell.column === "claim" && cell.word === "can recover"),
   };
 }
 

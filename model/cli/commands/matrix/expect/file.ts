@@ -4,7 +4,7 @@ import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { isFurther, namedCrises } from "../../../../catalogue/crises.ts";
-import { changed, type Entry, isSearched } from "../../../../catalogue/entry.ts";
+import { changed, type Entry } from "../../../../catalogue/entry.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../../../../checker/index.ts";
 import { findField } from "../../../../checker/semantics/measures.ts";
 import { isBrokenPromise } from "../../../../matrix/marks.ts";
@@ -20,8 +20,8 @@ import { keyOf } from "./compare.ts";
 
 const format = 1;
 
-/** The second set of searches has longer faults of every kind, and the outlook of every claim. 0.4.0 wrote no number. */
-const searches = 2;
+/** Raise this number when the searches find more. A report then says why an unchanged protocol can differ from its table. */
+export const searches = 2;
 
 /** The file, and the call that it belongs to. */
 export interface TableFile extends CheckpointPath {
@@ -31,12 +31,15 @@ export interface TableFile extends CheckpointPath {
 /** An expected table. The file has records as its cells. */
 export interface Table<C = PlainCell> {
   readonly format: typeof format;
-  readonly searches?: number;
+  readonly searches: number;
   readonly options: string;
   readonly cells: readonly C[];
 }
 
-const tableSchema: Schema<Table<CellRecord>> = v.object({
+/** Version 0.4.0 wrote no number of searches. */
+type StoredTable = Omit<Table<CellRecord>, "searches"> & { readonly searches?: number };
+
+const tableSchema: Schema<StoredTable> = v.object({
   format: v.literal(format),
   searches: v.exactOptional(count),
   options: v.string(),
@@ -84,7 +87,7 @@ export function readTable(file: TableFile, entries: readonly Entry[]): Table {
     );
   const mismatch = findMismatch(tableSchema, content);
   if (mismatch !== undefined) throw refuseDamaged(mismatch);
-  const table = content as Table<CellRecord>;
+  const table = content as StoredTable;
   const { options } = table;
   if (options !== writeOptions(file.call)) {
     const problem = `was written with ${printable(options) || "no options"}, and this run has ${writeOptions(file.call) || "none"}`;
@@ -97,21 +100,20 @@ export function readTable(file: TableFile, entries: readonly Entry[]): Table {
   });
   const problem = findWrongCell(cells);
   if (problem !== undefined) throw refuseDamaged(problem);
-  const misfit = findMisfit(cells, selectRows(file, cells, entries));
+  const misfit = findMisfit(cells, selectRequiredRows(file, cells, entries));
   if (misfit !== undefined) throw refuse("expect-model", `does not fit the model: ${misfit}`, "Write the file again:");
-  return { ...table, cells };
+  return { searches: 1, ...table, cells };
 }
 
-/** The rows that are compared. A table may lack a further row, unless the user names it. */
-export function selectRows(
+/** The rows that must fit the table. It may lack a further row, unless the user names that. */
+function selectRequiredRows(
   { call }: TableFile,
   cells: readonly PlainCell[],
   entries: readonly Entry[],
 ): readonly Entry[] {
   const areNamed = call.options.some(([option]) => option === "crisis");
   return entries.filter(
-    (entry) =>
-      areNamed || !isFurther(entry) || !isSearched(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
+    (entry) => areNamed || !isFurther(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
   );
 }
 

@@ -81,7 +81,7 @@ export function differenceLines(
 }
 
 const usualCauses =
-  "A cell is no longer decided if it has too many states now, or if no leader is replaced within its recorded bounds. An update chooses the bounds again.";
+  "A cell is no longer decided if it has too many states now, or if its recorded bounds are too narrow for a failover or for its faults. An update chooses the bounds again.";
 
 /** Why cells are no longer decided. The tracker can only be the cause for a cell that was decided for all terms. */
 function explainUndecided(all: readonly Difference<Cell>[], rows: readonly CellResult[]): readonly string[] {
@@ -90,7 +90,7 @@ function explainUndecided(all: readonly Difference<Cell>[], rows: readonly CellR
     const verdicts = searches.flatMap((search) => search.verdicts).filter(({ obstacle }) => obstacle !== undefined);
     return before?.isWithinBounds ? [] : verdicts;
   };
-  const byCell = all.filter(({ change }) => change === "undecided").map(listHindered);
+  const byCell = all.filter(({ change, now }) => change === "undecided" && now !== undefined).map(listHindered);
   const isExplained = byCell.every((verdicts) => verdicts.length > 0);
   return [...describeObstacles(byCell.flat(), true), ...(isExplained ? [] : [usualCauses])];
 }
