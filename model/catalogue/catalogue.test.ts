@@ -7,7 +7,7 @@ import { finish } from "../checker/explore/explore.ts";
 import { type Exploration, exploring } from "../checker/index.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { plainly } from "../cli/process/terminal.ts";
-import { type CellResult, leadersOf, shownOf } from "../matrix/cell-result.ts";
+import { type CellResult, safetyOf, shownOf } from "../matrix/cell-result.ts";
 import { testAnswer } from "../matrix/trial.ts";
 import { plainName } from "../output/text/words.ts";
 import { traceLines } from "../output/trace/lines.ts";
@@ -54,8 +54,8 @@ async function expectRecordedResults(id: string, given: Entry): Promise<void> {
 /** Looks for easier traces of the known failures, and of the claim that the matrix shows. */
 function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): CellResult {
   const found = { entry, exploration, onFifo: null };
-  const { leaders, because } = leadersOf(found);
-  const shown = [...failures.map(({ claim }) => claim), ...(leaders === "two" ? [because] : [])];
+  const { word, because } = safetyOf(found);
+  const shown = [...failures.map(({ claim }) => claim), ...(word === "two" ? [because] : [])];
   const verdicts = exploration.verdicts.filter(({ claim }) => shown.includes(claim));
   const search = exploringOnFifo(entry.model, { ...exploration, verdicts }, optionsOf(entry));
   return search === null ? found : { ...found, onFifo: finish(search) };

@@ -186,9 +186,9 @@ export function* decideAnyEntry(given: Entry, isRecoveryAsked: boolean, limits: 
     ...(own && { own }),
     ...(asked.isFaultHarmless && { isFaultHarmless: asked.isFaultHarmless }),
   };
-  if (limits.signal?.aborted === true) return answer;
+  if (!isRecoveryAsked || limits.signal?.aborted === true) return answer;
   const tried = { ...safety, trial: yield* lookBeyondBounds(row, safety) };
-  return { ...answer, ...(yield* (isRecoveryAsked ? decideRecovery : decideSteppingDown)(row, tried)) };
+  return { ...answer, ...(yield* decideRecovery(row, tried)) };
 }
 
 /** Graphs in all epochs that have the claims of all questions, whichever is asked first. */
@@ -278,15 +278,4 @@ function* decideRecovery(
   const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
   if (given.recovery !== "never again") return { trial, recovery: without(found) };
   return { trial: addRuns(trial, found.exploration), recovery: without(given) };
-}
-
-/** Without the third question, the field `leaders` of `--json` still depends on whether old leaders step down. */
-function* decideSteppingDown(
-  { limit }: Row,
-  { widened, exploration, trial }: Safety,
-): Generator<Progress, Pick<Answer, "trial">> {
-  if (!needsRuns(exploration.verdicts)) return { trial };
-  const entry = asExplored(widened, exploration);
-  const recovery = yield* decideRecoveryOf(fix(entry, entry.scenario), limit(), true);
-  return { trial: addRuns(trial, recovery.exploration) };
 }

@@ -16,7 +16,7 @@ import {
   type SafetyAnswer,
   type SafetyVerdicts,
 } from "./cell.ts";
-import { joinAnswers, type LeadersFinding } from "./json-leaders.ts";
+import { joinAnswers, type Leaders } from "./json-leaders.ts";
 import { shareCounterexamples } from "./shared-runs.ts";
 import { gatherVerdicts, type Trial } from "./trial.ts";
 
@@ -126,8 +126,8 @@ export function hasRecovery(found: CellResult): found is CellResult & RecoveryRe
   return found.recovery !== undefined;
 }
 
-/** Both questions in one answer, as `--json` has always given it. */
-export function leadersOf(found: CellResult): LeadersFinding {
+/** Both questions in one answer, for `--json`. */
+export function leadersOf(found: CellResult): Leaders {
   return joinAnswers(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 

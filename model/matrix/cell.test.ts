@@ -27,10 +27,10 @@ describe("how many can lead", () => {
     expect(formatWithProof(markSafety(decideSafety(cell)))).toBe(mark);
   });
 
-  test("has brackets by the premises of its own word, while `isLuck` is about safe writes", () => {
+  test("has brackets by the premises of its own word", () => {
     const decide = (alone: VerdictName) => decideSafety(makeCell(alone, "holds", { isOnePromised: false }));
-    expect(decide("holds")).toMatchObject({ word: "one", isInBrackets: true, isLuck: false });
-    expect(decide("violated")).toMatchObject({ word: "fenced", isInBrackets: false, isLuck: false });
+    expect(decide("holds")).toMatchObject({ word: "one", isInBrackets: true });
+    expect(decide("violated")).toMatchObject({ word: "fenced", isInBrackets: false });
   });
 
   test("counts the counterexample of a milder crisis, and of no other", () => {

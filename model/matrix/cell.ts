@@ -15,8 +15,6 @@ export interface SafetyAnswer {
   readonly isProved: boolean;
   /** Whether it may be worse beyond the bounds. */
   readonly isWithinBounds: boolean;
-  /** Whether it is favourable, although the protocol does not promise safe writes under this fault. For `--json`. */
-  readonly isLuck: boolean;
   /** Whether it is favourable, but outside the premises of safe writes, or of the claim that its word stands for. */
   readonly isInBrackets: boolean;
   /** The claim whose counterexample shows why it is not better; `null` if there is none. */
@@ -68,14 +66,13 @@ export function decideSafety(cell: SafetyVerdicts, row: readonly SafetyVerdicts[
   const verdictOn = (claim: string): VerdictName =>
     milder.some(({ safety }) => findViolated(safety, claim)) ? "violated" : readVerdict(cell, cell.safety, claim);
   const answer = (word: SafetyAnswer["word"], because: string | null): SafetyAnswer => {
-    return { word, isProved: false, isWithinBounds: false, isLuck: false, isInBrackets: false, because };
+    return { word, isProved: false, isWithinBounds: false, isInBrackets: false, because };
   };
   const { isPromised, isOnePromised = isPromised } = cell;
   const favour = (word: SafetyAnswer["word"], verdict: VerdictName, isProved: boolean): SafetyAnswer => ({
     ...answer(word, word === "fenced" ? alone : null),
     isProved,
     isWithinBounds: !isProved && verdict === "holds within bounds",
-    isLuck: !isProved && !isPromised,
     isInBrackets: !isProved && !(word === "one" ? isOnePromised : isPromised),
   });
   const [one, fenced] = [verdictOn(alone), verdictOn(apart)];

@@ -9,7 +9,7 @@ import type { Answer } from "./answer.ts";
 import { entriesFor } from "./any-protocol.ts";
 import type { CellVerdicts } from "./cell.ts";
 import { decideEntry } from "./findings.ts";
-import { joinAnswers, type LeadersFinding } from "./json-leaders.ts";
+import { joinAnswers, type Leaders } from "./json-leaders.ts";
 
 type Leading = { readonly leads: boolean; readonly epoch: number };
 interface Kings {
@@ -44,7 +44,7 @@ function twoReigns({ epochs, retires }: { epochs: readonly [number?, number?]; r
   return anyModel({ protocol, claims: [] });
 }
 
-function answersOf(model: Model): ReadonlyMap<string, LeadersFinding> {
+function answersOf(model: Model): ReadonlyMap<string, Leaders> {
   const entries = entriesFor({ name: "two reigns", model, nodes: 3, bounds: {}, parameters: null });
   return new Map(entries.slice(0, 2).map((entry) => [entry.crisis!, answerIn(run(entry))]));
 }
@@ -60,11 +60,11 @@ function run(entry: Parameters<typeof decideEntry>[0]): Answer {
 
 type Found = CellVerdicts["safety"][number];
 
-function leadersIn(safety: readonly Found[], runs: readonly Found[], isWhole: boolean): LeadersFinding {
+function leadersIn(safety: readonly Found[], runs: readonly Found[], isWhole: boolean): Leaders {
   return joinAnswers({ crisis: "calm", safety, runs, isWhole, isUnearned: false });
 }
 
-function answerIn({ safety, recovery }: Answer): LeadersFinding {
+function answerIn({ safety, recovery }: Answer): Leaders {
   const runs = recovery!.exploration.verdicts.filter(({ claim }) => isSteppingDown(claim));
   return leadersIn(safety!.exploration.verdicts, runs, true);
 }
@@ -77,14 +77,14 @@ describe("two processes whose reigns overlap", () => {
     ["two if they share an epoch", [1, 1], true, "two"],
     ["two if they have no epochs", [], true, "two"],
   ] as const)("are %s", (_title, epochs, retires, answer) => {
-    expect(answersOf(twoReigns({ epochs, retires })).get("calm")!.leaders).toBe(answer);
+    expect(answersOf(twoReigns({ epochs, retires })).get("calm")).toBe(answer);
   });
 });
 
-test("is one, and vacuous, if nobody ever leads", () => {
+test("is one if nobody ever leads", () => {
   const model = twoReigns({ epochs: [], retires: true });
   const nobody = { ...model.protocol, leadership: () => ({ leader: null }) };
-  expect(answersOf({ ...model, protocol: nobody }).get("calm")).toMatchObject({ leaders: "one", isVacuous: true });
+  expect(answersOf({ ...model, protocol: nobody }).get("calm")).toBe("one");
 });
 
 describe("the answer from verdicts", () => {
@@ -94,17 +94,12 @@ describe("the answer from verdicts", () => {
 
   test("is undecided if infinite runs were not explored, or not all of them", () => {
     const safety = [alone("violated"), apart("holds")];
-    expect(leadersIn(safety, [], false).leaders).toBe("undecided");
-    expect(leadersIn(safety, [staying], false).leaders).toBe("undecided");
+    expect(leadersIn(safety, [], false)).toBe("undecided");
+    expect(leadersIn(safety, [staying], false)).toBe("undecided");
   });
 
-  test("is fenced within bounds if only the bounds leave it open", () => {
-    expect(leadersIn([alone("violated"), apart("holds")], [staying], true)).toEqual({
-      leaders: "fenced",
-      isWithinBounds: true,
-      isVacuous: false,
-      because: "at most one leads",
-    });
+  test("is fenced if only the bounds leave it open", () => {
+    expect(leadersIn([alone("violated"), apart("holds")], [staying], true)).toBe("fenced");
   });
 
   test("counts the counterexample of a milder crisis, and nothing that holds within unearned bounds", () => {
@@ -113,22 +108,14 @@ describe("the answer from verdicts", () => {
     };
     const slow = cell("slow network", [alone("holds within bounds")]);
     const two = [alone("violated"), apart("violated")];
-    expect(joinAnswers(slow, [cell("late messages", two)]).leaders).toBe("two");
-    expect(joinAnswers(slow, [cell("amnesia", two)]).leaders).toBe("one");
-    expect(joinAnswers({ ...slow, isUnearned: true }).leaders).toBe("undecided");
+    expect(joinAnswers(slow, [cell("late messages", two)])).toBe("two");
+    expect(joinAnswers(slow, [cell("amnesia", two)])).toBe("one");
+    expect(joinAnswers({ ...slow, isUnearned: true })).toBe("undecided");
   });
 
-  test("names a proof beside what was explored, and never in its place", () => {
+  test("never takes a proof in place of a search", () => {
     const cell = { crisis: "calm", runs: [], isWhole: true, isUnearned: false, proved: "at most one leads" };
-    const bounded = joinAnswers({ ...cell, safety: [alone("holds within bounds")] });
-    expect(bounded).toMatchObject({ leaders: "one", isWithinBounds: true, isProved: true });
-    expect(joinAnswers({ ...cell, safety: [] }).leaders).toBe("undecided");
-  });
-
-  test("is one within bounds if two leaders were not found within bounds", () => {
-    expect(leadersIn([alone("holds within bounds")], [], false)).toMatchObject({
-      leaders: "one",
-      isWithinBounds: true,
-    });
+    expect(joinAnswers({ ...cell, safety: [alone("holds within bounds")] })).toBe("one");
+    expect(joinAnswers({ ...cell, safety: [] })).toBe("undecided");
   });
 });

@@ -3,7 +3,7 @@ import { catalogue } from "../../catalogue/index.ts";
 import type { Run } from "../../matrix/breaking/probe.ts";
 import { readPoints } from "../../matrix/breaking/recorded.ts";
 import type { FaultPoints } from "../../matrix/breaking/search.ts";
-import { answerLeaders, answersForJson, describePoints, listLines } from "./breaking-points.ts";
+import { answerLeaders, describePoints, listLines } from "./breaking-points.ts";
 
 const run: Run = { claim: "c", scenario: {}, relativeEpochs: false, symmetry: false, states: 1 };
 
@@ -18,21 +18,22 @@ function makePause(...all: readonly Amounts[]): FaultPoints {
 
 test.each([
   ["one up to 12 missed ticks", makePause([12, 12])],
-  ["nothing found up to 12 missed ticks", makePause([0, 12])],
-  ["nothing found up to 12 missed ticks", makePause([null, 12])],
+  ["undecided up to 12 missed ticks", makePause([0, 12])],
+  ["undecided up to 12 missed ticks", makePause([null, 12])],
   ["one up to 4 missed ticks, fenced from 5 to 12", makePause([4, 4, 5], [12, 12])],
   ["one with 1 missed tick, fenced with 2, two from 3", makePause([1, 1, 2], [2, 2, 3])],
   ["two from 1 missed tick", makePause([0, 0, 1], [null, null, 1])],
-  ["two at once from 1 missed tick, nothing worse found up to 12", makePause([0, 0, 1], [null, 12])],
+  ["fenced or two from 1 to 12 missed ticks", makePause([0, 0, 1], [null, 12])],
   ["two even without the fault", makePause([null, null, 0], [null, null, 0])],
   ["fenced even without the fault, two from 1 missed tick", makePause([null, null, 0], [0, 0, 1])],
-  ["fenced up to 2 missed ticks, nothing worse found up to 12", makePause([null, null, 0], [2, 12])],
+  ["fenced up to 2 missed ticks, fenced or two up to 12", makePause([null, null, 0], [2, 12])],
   // Only an amount above decided ones is called the smallest.
-  ["one up to 2 missed ticks, nothing found up to 4, two with 5", makePause([2, 4, 5], [null, null, 5])],
-  ["nothing found up to 4 missed ticks, fenced with 5 to 6, two from 7", makePause([0, 4, 5], [6, 6, 7])],
-  ["two at once from 1 missed tick, two with 2", makePause([0, 0, 1], [null, 1, 2])],
-])("the field `answer` of --json says: %s", (words, points) => {
-  expect(describePoints(points, answersForJson.leaders)).toBe(words);
+  ["one up to 2 missed ticks, undecided up to 4, two with 5", makePause([2, 4, 5], [null, null, 5])],
+  ["undecided up to 4 missed ticks, fenced with 5 to 6, two from 7", makePause([0, 4, 5], [6, 6, 7])],
+  ["fenced or two with 1 missed tick, two with 2", makePause([0, 0, 1], [null, 1, 2])],
+])("without proofs and premises, a table says: %s", (words, points) => {
+  const { entries: _, ...answers } = answerLeaders([]);
+  expect(describePoints(points, answers)).toBe(words);
 });
 
 const refusedWith3: FaultPoints = {

@@ -34,8 +34,6 @@ export interface Answers {
   readonly vacuous: string;
   /** The entries of the row, if its proofs and premises count. */
   readonly entries?: readonly Entry[];
-  /** Whether the words are those that the field `answer` of `--json` has always had. */
-  readonly isForJson?: boolean;
 }
 
 /** How many can lead at once in a row. */
@@ -45,17 +43,6 @@ export function answerLeaders(entries: readonly Entry[]): Answers {
 
 /** Whether a claim holds. */
 export const claimAnswers: Answers = { decided: ["holds", "violated"], open: ["undecided"], vacuous: "not tested" };
-
-/** The words of the field `answer`, for how many can lead and for a claim. */
-export const answersForJson: Readonly<Record<"leaders" | "claim", Answers>> = {
-  leaders: {
-    decided: ["one", "fenced", "two"],
-    open: ["nothing found", "two at once"],
-    vacuous: "nobody leads",
-    isForJson: true,
-  },
-  claim: { ...claimAnswers, open: ["nothing found"], isForJson: true },
-};
 
 /** What the amount of a fault counts: the first of these budgets that it sets. */
 const units: readonly (readonly [BudgetName, one: string, many?: string])[] = [
@@ -90,10 +77,7 @@ interface Range {
   readonly isSmallest: boolean;
 }
 
-function findRanges(
-  thresholds: readonly Threshold[],
-  { decided, open, vacuous, isForJson }: Answers,
-): readonly Range[] {
+function findRanges(thresholds: readonly Threshold[], { decided, open, vacuous }: Answers): readonly Range[] {
   const ranges: Range[] = [];
   let from: number | null = null;
   let isSmallest = true;
@@ -102,11 +86,9 @@ function findRanges(
     const beginsOpen = holdsUpTo === null && isOpen && from !== null;
     if (holdsUpTo !== null) {
       ranges.push({ answer: isVacuous ? vacuous : decided[level]!, from, to: holdsUpTo, isSmallest });
-    } else if (beginsOpen) ranges.push({ answer: open[level]!, from, to: isForJson ? null : searchedUpTo, isSmallest });
-    if (isOpen && searchedUpTo !== from && (isForJson || !beginsOpen)) {
-      const answer = isForJson && level > 0 ? "nothing worse found" : open[level]!;
-      ranges.push({ answer, from: null, to: searchedUpTo, isSmallest });
-    }
+    } else if (beginsOpen) ranges.push({ answer: open[level]!, from, to: searchedUpTo, isSmallest });
+    if (isOpen && searchedUpTo !== from && !beginsOpen)
+      ranges.push({ answer: open[level]!, from: null, to: searchedUpTo, isSmallest });
     if (broken === null) return ranges;
     isSmallest = isOpen ? false : holdsUpTo !== null || isSmallest;
     from = broken.amount;
@@ -186,7 +168,6 @@ export function listLines(
     const isLast = broken === answers.decided.length - 1;
     const answer = isRestKept || isLast ? answers.decided[broken]! : answers.open[broken]!;
     const name = names.join(" + ");
-    if (answers.isForJson) return { name, answer: isKeptAlone ? answer : `${answer} †`, runs: [run] };
     if (isSteppingDown(run.claim)) return { name, answer: "refused", runs: [run] };
     if (answers.entries === undefined || isLast) return { name, answer, runs: [run] };
     // The run may be one of a milder scenario, so the faults of the combination say what is proved and promised.
@@ -202,7 +183,7 @@ export function listLines(
     faults: faults.map((points) => {
       const found = points.thresholds.flatMap(({ broken }) => broken ?? []);
       const runs = found.filter(({ amount }, i) => amount !== found[i + 1]?.amount).map(({ run }) => run);
-      if (!answers.isForJson && points.safeWrites?.broken) runs.push(points.safeWrites.broken.run);
+      if (points.safeWrites?.broken) runs.push(points.safeWrites.broken.run);
       return { name: points.fault, answer: describePoints(points, answers), runs };
     }),
     pairs: pairs.found.map(describeCombination),

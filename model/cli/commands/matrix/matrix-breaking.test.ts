@@ -44,12 +44,12 @@ describe("matrix --breaking-points", () => {
   test("of a protocol without leaders are those of its own claims", { tags: ["long", "gate"] }, async () => {
     const { out } = await search("./lock.ts --nodes 2 --json");
     const { tables } = JSON.parse(out) as {
-      tables: { claim: string; faults: { fault: string; answer: string; commands: string[] }[] }[];
+      tables: { claim: string; faults: { fault: string; text: string; commands: string[] }[] }[];
     };
     expect(tables.map(({ claim }) => claim)).toEqual(["the lock is safe"]);
     const { faults } = tables[0]!;
-    expect(faults.find(({ fault }) => fault === "lost message")?.answer).toBe("holds up to 4 lost messages");
-    expect(faults[0]!.answer).toBe("violated from 1 crash");
+    expect(faults.find(({ fault }) => fault === "lost message")?.text).toBe("holds up to 4 lost messages");
+    expect(faults[0]!.text).toBe("violated from 1 crash");
     await expectViolation(faults[0]!.commands[0]!);
   });
 

@@ -30,7 +30,6 @@ import type { Terminal } from "../../process/terminal.ts";
 import { legendOf } from "../../report/answers.ts";
 import {
   answerLeaders,
-  answersForJson,
   claimAnswers,
   describeLimits,
   describeOthers,
@@ -170,12 +169,11 @@ function linesOf({ entries, claim, points }: Table): ReturnType<typeof listLines
 function toJson(table: Table): unknown {
   const { entries, claim, points } = table;
   const entry = entries[0]!;
-  const [lines, shown] = [listLines(points, answersForJson[claim === null ? "leaders" : "claim"]), linesOf(table)];
+  const lines = linesOf(table);
   const addWords = (all: readonly object[], key: keyof BreakingPoints): unknown =>
     all.map((one, i) => ({
       ...one,
-      answer: lines[key][i]!.answer,
-      text: shown[key][i]!.answer,
+      text: lines[key][i]!.answer,
       commands: lines[key][i]!.runs.map((run) => writeCommand(entry, run)),
     }));
   const { faults, pairs, oneMoreProcess } = points;

@@ -36,7 +36,7 @@ export function asJson(all: readonly CellResult[], seconds: number, shown: reado
     return {
       crisis: entry.crisis,
       verdict: verdict.verdict === "holds within bounds" && evidence.trial?.isUnearned ? "undecided" : verdict.verdict,
-      ...leadersOf(evidence),
+      leaders: leadersOf(evidence),
       proved: findProvedClaim(entry),
       answers: { safety: safetyOf(evidence), ...(hasRecovery(evidence) && { recovery: recoveryOf(evidence) }) },
       ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },

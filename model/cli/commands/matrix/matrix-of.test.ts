@@ -113,10 +113,17 @@ describe("the matrix of one protocol", () => {
     expect(rows[0]!.cells[0]!.leaders).toBe("one");
   });
 
+  test("with --safe, the field that joins both answers cannot say that leaders are fenced", async () => {
+    const { out } = await recorded(["matrix", "stoller", "--crisis", "missing-link", "--safe", "--json"], surroundings);
+    expect(JSON.parse(out).rows[0].cells).toMatchObject([
+      { leaders: "undecided", answers: { safety: { word: "fenced" } } },
+    ]);
+  });
+
   test("as JSON has both answers beside the field that joins them", { tags: "long" }, async () => {
     const { out } = await recorded(["matrix", "stoller", "--crisis", "missing-link", "--json"], surroundings);
     expect(JSON.parse(out).rows[0].cells).toMatchObject([
-      { leaders: "two", answers: { safety: { word: "fenced", isLuck: false }, recovery: { word: "stuck" } } },
+      { leaders: "two", answers: { safety: { word: "fenced" }, recovery: { word: "stuck" } } },
     ]);
   });
 

@@ -52,10 +52,10 @@ function asJson(all: readonly RecoveryResult[], seconds: number): unknown {
   return { rows: found, seconds };
 }
 
-/** The result for a recovery, as JSON. */
-export function recoveryAsJson({ recovery, stays, exploration }: RecoveryEvidence): Readonly<Record<string, unknown>> {
+/** The search for a recovery, as JSON. */
+export function recoveryAsJson({ exploration }: RecoveryEvidence): Readonly<Record<string, unknown>> {
   const { algorithm, scenario, states, cut, stopped, verdicts } = exploration;
-  return { recovery, stays, model: algorithm, scenario, states, cut, stopped, verdicts };
+  return { model: algorithm, scenario, states, cut, stopped, verdicts };
 }
 
 function asText(

@@ -39,7 +39,7 @@ export const matrix: Command = {
   description: [
     "Answers two questions under every kind of fault. How many processes can lead at once? Is there a stable leader after the last fault, in an epoch that your data accepts?",
     "A result within bounds counts only if a leader can be replaced within them, and searches beyond them find nothing worse.",
-    "With --json or --trace it decides every claim, which takes about twice as long. In the JSON, `answers` has both answers; `leaders` joins them, and also says “two” for a refused leader.",
+    "With --json or --trace it decides every claim, which takes about twice as long. In the JSON, `answers` has both answers; `leaders` joins them, and also says “two” for a refused leader. With --safe no search looks for one, so `leaders` says “undecided” in place of “fenced”.",
     "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished, or a claim is undecided. The column on recovery counts only with --expect, which compares every cell with a file.",
   ],
   options: [
