@@ -10,9 +10,8 @@ import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
 import { pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import { isLeftToCommand, recoveryPinOf } from "../../model/catalogue/test/recovery-pin.ts";
-import { entriesOfTheMatrix } from "../../model/cli/commands/matrix/matrix-runs.ts";
+import { entriesOfTheMatrix, type RowResult } from "../../model/cli/commands/matrix/matrix-runs.ts";
 import type { Found } from "../../model/cli/sweep/part.ts";
-import type { Answer } from "../../model/matrix/answer.ts";
 import { foundIn } from "../../model/matrix/cell-result.ts";
 import { formatMark } from "../../model/matrix/marks.ts";
 import { plainName } from "../../model/output/text/words.ts";
@@ -45,12 +44,12 @@ async function runCommand(args: readonly string[], signal: AbortSignal): Promise
 
 /** Compares the counts and verdicts on recovery that `catalogue.test.ts` leaves to the command. */
 function expectPinnedRecoveries(part: string): void {
-  const { found } = JSON.parse(part) as { readonly found: readonly Found<Answer>[] };
+  const { found } = JSON.parse(part) as { readonly found: readonly Found<RowResult>[] };
   const answers = new Map(found);
   const entries = entriesOfTheMatrix.filter(isLeftToCommand);
   expect(entries).not.toEqual([]);
   for (const entry of entries) {
-    const answer = answers.get(entriesOfTheMatrix.indexOf(entry))!;
+    const { answer } = answers.get(entriesOfTheMatrix.indexOf(entry))!;
     const cell = foundIn([{ entry, answer }])[0]!;
     expect(recoveryPinOf(cell, cell.recovery!), entry.id).toEqual(pinnedRecoveries[entry.id]);
   }

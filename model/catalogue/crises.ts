@@ -21,7 +21,7 @@ export const crashAndPartition: FurtherCrisis = {
   times: "once",
 };
 
-/** The further rows in the matrix of a user's protocol. Add a new one at the end: parts refer to them by number. */
+/** The further rows in the matrix of a user's protocol. */
 export const furtherCrises: readonly FurtherCrisis[] = [
   crashAndPartition,
   {
@@ -121,30 +121,6 @@ export function scenarioOf(crisis: FurtherCrisis, setting: CrisisSetting = {}): 
     ...given,
   };
 }
-
-/** A field that a crisis has set differently in earlier releases. */
-export interface EarlierMeaning {
-  readonly crisis: string;
-  readonly field: keyof Scenario;
-  readonly value: Scenario[keyof Scenario];
-  /** The versions whose parts of `walks` have it. A checkpoint names its scenario itself. */
-  readonly inParts?: RegExp;
-}
-
-/** Checkpoints and parts keep the scenario with which they were written. */
-export const earlierMeanings: readonly EarlierMeaning[] = [
-  { crisis: "leader crash", field: "crashing", value: undefined },
-  { crisis: "paused process", field: "missedTicks", value: 3 },
-  { crisis: "fast clock", field: "extraTicks", value: 3, inParts: /^0\.[1-3]\./ },
-  { crisis: "late messages", field: "lateTicks", value: 2, inParts: /^0\.[1-3]\./ },
-  // These are the links of three processes, so every further process was cut off.
-  {
-    crisis: "missing link",
-    field: "links",
-    value: linksIn(findCrisis("missing link"), 3).links,
-    inParts: /^0\.[1-4]\./,
-  },
-];
 
 /**
  * What a crisis changes in its scenario for one model. A pause outlasts the longest timer by a tick. The crash of a

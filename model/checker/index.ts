@@ -37,7 +37,6 @@ export type { Checkpoints } from "./explicit/checkpoint/index.ts";
 export type { Disk } from "./explicit/visited/disk.ts";
 export type { SharedMemory } from "./explicit/workers/shared-memory.ts";
 export type { Workers, WorkerTask } from "./explicit/workers/start.ts";
-export type { Assignment, Crew, MissionOptions, TeamMemory } from "./explore/deprecated.ts";
 export { StepError } from "./explore/exception.ts";
 export { explore, exploring } from "./explore/explore.ts";
 export {

@@ -96,7 +96,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { ab
   if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;
   const possible = fitting.filter((_, i) => problems[i] === null);
   if (!isWhole) return possible;
-  // These come last, since stored parts refer to the others by their numbers.
+  // These come last, since the first row that a table prints chooses its columns.
   const impossible = entries.filter((entry) => !possible.includes(entry));
   return [...possible, ...impossible.map((entry) => markImpossible(entry, protocol))];
 }

@@ -41,20 +41,14 @@ describe("how many can lead", () => {
 });
 
 describe("recovery", () => {
-  const [good, refused, outdated, known] = [
-    "one leads for good",
-    "process 1 does not stay a refused leader",
-    "process 1 does not stay an outdated leader",
-    "led epochs are known",
-  ] as const;
+  const [good, refused] = ["one leads for good", "process 1 does not stay a refused leader"] as const;
   test.each<[string, Record<string, VerdictName>, Record<string, VerdictName>]>([
     ["recovers", { [good]: "holds", [refused]: "holds" }, {}],
     ["refused", { [good]: "holds", [refused]: "violated" }, {}],
     ["refused", { [good]: "holds", [refused]: "holds" }, { [refused]: "violated" }],
     ["undecided", { [good]: "holds", [refused]: "undecided" }, {}],
     ["undecided", { [good]: "holds" }, {}],
-    ["undecided", { [good]: "holds", [outdated]: "holds" }, {}],
-    ["recovers ≤", { [good]: "holds", [outdated]: "holds" }, { [known]: "holds within bounds" }],
+    ["recovers ≤", { [good]: "holds", [refused]: "holds within bounds" }, {}],
     ["undecided", { [good]: "undecided", "one leads again and again": "holds", [refused]: "holds" }, {}],
     ["loops", { [good]: "violated", [refused]: "holds" }, {}],
     ["stuck", { [good]: "violated", "one can lead again": "violated", [refused]: "violated" }, {}],

@@ -1,6 +1,6 @@
 /** The two answers of a cell of the matrix, from verdicts: how many can lead at once, and whether it recovers. */
 import { atMostOneLeads, oneLeaderPerEpoch, somebodyLeads } from "../../spec/claims/election.ts";
-import { epochsTellLeadersApart, ledEpochsAreKnown, noRefusedLeaderStays } from "../../spec/claims/fencing.ts";
+import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import { isSteppingDown } from "../catalogue/leaders.ts";
@@ -122,13 +122,10 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
   if (word !== undefined) return { word, isWithinBounds: false, because: failed!.claim };
 
   const stepping = recovery.filter(({ claim }) => isSteppingDown(claim));
-  // Shards of 0.5.0 compare a leader with the epochs that are known. These must include all that had a leader.
-  const hasHistory = stepping.some(({ claim }) => claim === noRefusedLeaderStays(0).name);
-  const known = hasHistory || stepping.length === 0 ? "holds" : readVerdict(cell, others, ledEpochsAreKnown().name);
   const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict.startsWith("holds"));
-  const isBounded = known !== "holds" || stepping.some(({ verdict }) => verdict !== "holds");
+  const isBounded = stepping.some(({ verdict }) => verdict !== "holds");
   const stays = readVerdict(cell, recovery, oneLeadsForGood().name) === "holds";
-  if (stays && isAccepted && known.startsWith("holds"))
+  if (stays && isAccepted)
     return { word: "recovers", isWithinBounds: isBounded || cell.isMilder === true, because: null };
   const hasWayBack =
     cell.hasWideBounds === true && readVerdict(cell, recovery, oneCanLeadAgain().name).startsWith("holds");

@@ -5,7 +5,7 @@ import type { DecideOptions, Limits } from "../checker/index.ts";
 
 /** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
 export function chooseOptions(
-  { scenario, parameters, given = [], facts, graphs, fault }: Entry,
+  { parameters, given = [], facts, graphs, fault }: Entry,
   limits: Limits,
   { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
 ): DecideOptions {

@@ -11,6 +11,7 @@
  * | `0.6.0-*.matrix.json` | `matrix` with the file and the options in the tests below, and `--update` |
  * | `parts/0.6.0-fixed.mjs` | By hand. It is the protocol of one table and of both parts, which have its checksum. |
  * | `parts/0.6.0-titles.json` | `matrix ./0.6.0-fixed.mjs --crisis calm --crisis crash-and-return --restarts 0 --json --shard 1/1` |
+ * | `parts/0.6.0-two-nodes.json` | `matrix ./slow.mjs --nodes 2 --safe --json --shard 1/1` |
  * | `parts/0.6.0-open-rest.json` | `matrix ./0.6.0-fixed.mjs --crisis crash-and-return --restarts 0 --crashing 2,3 --max-states 1 --json --shard 1/1` |
  * | the explorer link below | The manual's generator wrote it into the page of Bully's invariants. |
  */
@@ -239,6 +240,19 @@ test("A part keeps the titles of its claims, and its broken promise", { tags: ["
       rows: [{ cells: [{ crisis: "calm", recovers: { verdicts: expect.arrayContaining([verdict]) } }] }],
       refused: [{ answer: "not tested" }, { claim, answer: "violated" }],
     },
+  });
+});
+
+test("A part that has numbered its impossible rows last gives each result to its own row", {
+  tags: ["long", "gate"],
+}, () => {
+  const cells = expect.arrayContaining([
+    expect.objectContaining({ crisis: "late messages", scenario: expect.objectContaining({ lateTicks: 13 }) }),
+    expect.objectContaining({ crisis: "crash and partition", scenario: expect.objectContaining({ partitions: 1 }) }),
+  ]);
+  expect(merge("0.6.0-two-nodes.json")).toMatchObject({
+    status: 0,
+    result: { rows: [{ cells }], refused: [{ crisis: "missing link" }, { crisis: "failing link" }] },
   });
 });
 

@@ -39,7 +39,6 @@ export interface Decision extends Exploration {
     readonly budget?: TickBudget;
     readonly walks?: number;
     readonly liveness?: number;
-    readonly recovery?: number;
   };
   /** Set if longer pauses were tried, and none was seen to replace a leader: the ticks of the longest. */
   readonly pauseWithoutFailover?: number;

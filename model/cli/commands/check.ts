@@ -59,17 +59,17 @@ import {
 } from "../options/claims.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
 import { diskFrom, diskOptions } from "../options/disk.ts";
+import { findEarlierScenario } from "../options/earlier-scenarios.ts";
 import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
 import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import { type Fallbacks, findEarlierScenario, resumeOrRestart, type Search } from "../options/restart.ts";
+import { resumeOrRestart, type Search } from "../options/restart.ts";
 import {
   boundOptions,
   budgetOptions,
   changesFrom,
   crisisOf,
-  listEarlierMeanings,
   scenarioFrom,
   scenarioOptions,
   tickOptions,
@@ -340,7 +340,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const search = function* (
     ...[where, { strategy: name, ...all }, effort = {}]: [...Parameters<Search>, Effort?]
   ): ReturnType<Search> {
-    // A checkpoint of an earlier release keeps the ticks that it has.
+    // A checkpoint with another scenario keeps the ticks that it has.
     const options = {
       ...all,
       ...tries,
@@ -382,20 +382,18 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
     return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
   };
-  const fallbacks: Fallbacks = {
-    mayRestart: (error) => mayRestart(error, given.claim.length > 0),
-    findEarlier(error) {
-      const earlier = findEarlierScenario(error, usual, listEarlierMeanings(given));
-      if (earlier !== null)
-        terminal.err(
-          `${given.resume} has the scenario that this crisis had in an earlier release, and the search keeps it.`,
-        );
-      return earlier;
-    },
+  const findResumed = (resume: ExploreOptions["resume"]): Scenario => {
+    const earlier = resume && findEarlierScenario(resume, given, { asked: scenario, usual });
+    if (earlier === undefined) return scenario;
+    terminal.err(
+      `${given.resume} has the scenario that this crisis had in an earlier release, and the search keeps it.`,
+    );
+    return earlier;
   };
+  const restarts = (error: unknown): boolean => mayRestart(error, given.claim.length > 0);
   const cell = await findCell(asked, crisisOf(given.crisis ?? "calm").name, scenario, claims, typed);
   const searchAll = (all: ExploreOptions & Required<Pick<ExploreOptions, "signal">>): Generator<Progress, Decision> => {
-    if (cell === undefined) return resumeOrRestart(search, scenario, all, fallbacks);
+    if (cell === undefined) return resumeOrRestart(search, findResumed(all.resume), all, restarts);
     const options = { ...limits, parameters, examples: shared.examples, signal: all.signal };
     const question = { cell, model: searched, scenario, claims, isRecovery: given.recovers, options };
     return decideWithCell(question, (known, effort) => {

@@ -1,9 +1,7 @@
 /** `interregnum walks`: random walks with many seeds. */
 
-import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import { hasRequests } from "../../checker/decide/index.ts";
 import {
-  calmScenario,
   checkScenario,
   type Exploration,
   exploring,
@@ -22,21 +20,14 @@ import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { claimsFrom } from "../options/claims.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
+import { listEarlierArguments } from "../options/earlier-scenarios.ts";
 import { withClaimNames } from "../options/official-names.ts";
 import { type Given, inNameOf, parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import {
-  boundOptions,
-  budgetOptions,
-  listEarlierMeanings,
-  scenarioFrom,
-  scenarioInWords,
-  scenarioOptions,
-} from "../options/scenario.ts";
+import { boundOptions, budgetOptions, scenarioFrom, scenarioInWords, scenarioOptions } from "../options/scenario.ts";
 import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
-import { listChanges } from "../report/check-command.ts";
 import type { Found } from "../sweep/part.ts";
 import { type Sweep, sweepOptions, swept } from "../sweep/sweep.ts";
 
@@ -103,23 +94,10 @@ interface OfSeed {
   readonly verdicts: readonly Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "steps">[];
 }
 
-/**
- * A part stores its command, and not its scenario. So the command of an old part gets the options for what its crisis
- * meant then. Builds of version 0.4.0 differ in the links, so a new command names those.
- */
-function fixMeaning(args: readonly string[], { merged }: Context): readonly string[] {
-  const { given } = parsed("walks", options, 1, args);
-  const fields = listEarlierMeanings(given).flatMap(({ crisis, field, value, inParts }) => {
-    if (field === "links" && (given.nodes ?? 3) <= 3) return [];
-    if (merged !== undefined) return inParts?.test(merged.interregnum) ? [[field, value]] : [];
-    return field === "links" ? [[field, scenarioOf(findCrisis(crisis), { nodes: given.nodes }).links]] : [];
-  });
-  const added = listChanges({ ...calmScenario, ...Object.fromEntries(fields) }, calmScenario);
-  return [...args, ...added.flatMap((option) => option.split(" "))];
-}
-
 async function run(typed: readonly string[], context: Context): Promise<ExitStatus> {
-  const args = fixMeaning(typed, context);
+  const { merged } = context;
+  const earlier = merged && listEarlierArguments(parsed("walks", options, 1, typed).given, merged.interregnum);
+  const args = [...typed, ...(earlier ?? [])];
   const { given, positionals } = parsed("walks", options, 1, args);
   const { terminal } = context;
   const [argument] = positionals;

@@ -1,15 +1,7 @@
 /** Makes a scenario from options. */
 
 import { type Crisis, missingLink } from "../../../spec/crisis.ts";
-import {
-  type EarlierMeaning,
-  earlierMeanings,
-  type FurtherCrisis,
-  furtherCrises,
-  listCrises,
-  namedCrises,
-  scenarioOf,
-} from "../../catalogue/crises.ts";
+import { type FurtherCrisis, furtherCrises, listCrises, namedCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { findField } from "../../checker/semantics/measures.ts";
@@ -97,7 +89,8 @@ export const settingOptions = {
   ...boundOptions,
 } as const;
 
-type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions> & {
+/** The values of the options that make a scenario. */
+export type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions> & {
   readonly set?: Readonly<Record<string, string>>;
 };
 
@@ -149,12 +142,6 @@ export function readCrisis(typed: string, { name, model }: Subject, nodes?: numb
     "crisis-store",
     `check: ${name} has no store that could crash\nUse --crisis leader-crash, or name the process of the store in the model: store: 1.`,
   );
-}
-
-/** What the crisis has meant in earlier releases, except for the fields that other options set. */
-export function listEarlierMeanings(given: ScenarioGiven): readonly EarlierMeaning[] {
-  const changes = changesFrom(given);
-  return earlierMeanings.filter(({ crisis, field }) => plainName(crisis) === given.crisis && !(field in changes));
 }
 
 /** Reads a list of processes, such as `2,3`. */

@@ -160,7 +160,7 @@ export function listLines(
   { faults, pairs, oneMoreProcess }: BreakingPoints,
   answers: Answers,
 ): Readonly<Record<keyof BreakingPoints, readonly Line[]>> {
-  const describeCombination = ({ amounts, broken, run, isRestKept, isKeptAlone }: Combination): Line => {
+  const describeCombination = ({ amounts, broken, run, isRestKept }: Combination): Line => {
     const names = Object.entries(amounts).map(([name, amount]) => {
       const points = faults.find(({ fault }) => fault === name)!;
       return isInTicks(points) ? describeAmount(points, amount) : name;

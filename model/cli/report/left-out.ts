@@ -164,13 +164,12 @@ const longerFaults = { missedTicks: "longer pauses", extraTicks: "a faster clock
 /** Which longer faults were tried for which kind of claim. Of several decisions, the least counts. */
 export function describeLongFaults(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
   return tickBudgets.flatMap((budget) => {
-    const list = (some: readonly Decision[], kind: "walks" | "liveness" | "recovery"): readonly number[] =>
+    const list = (some: readonly Decision[], kind: "walks" | "liveness"): readonly number[] =>
       some.flatMap(({ longPauses: long }) => ((long?.budget ?? "missedTicks") === budget && long?.[kind]) || []);
     const kinds = [
       [list(all, "walks"), "claims about states and steps"],
       [list(all, "liveness"), "claims about infinite runs"],
-      // Parts of version 0.4.0 have these ticks beside the others.
-      [[...list(recoveries, "liveness"), ...list(all, "recovery")], "recovery"],
+      [list(recoveries, "liveness"), "recovery"],
     ] as const;
     const tried = kinds.flatMap(([ticks, words]) =>
       ticks.length === 0 ? [] : `up to ${Math.min(...ticks)} ticks for ${words}`,

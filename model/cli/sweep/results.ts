@@ -122,7 +122,7 @@ const brokenPromise = v.object({
   title: v.exactOptional(name),
 });
 
-const matrix = v.object({
+const rowAnswer = v.object({
   early: v.exactOptional(brokenPromise),
   broken: v.exactOptional(v.array(brokenPromise)),
   isRestOpen: v.exactOptional(v.boolean()),
@@ -156,6 +156,11 @@ const matrix = v.object({
     }),
   ),
 });
+
+const rowResult = v.object({ id: name, answer: rowAnswer });
+
+/** Up to version 0.6.0, a result was a bare answer: see `earlier-parts.ts`. */
+const matrix = v.lazy((result) => (v.is(v.object({ id: v.unknown() }), result) ? rowResult : rowAnswer));
 
 /** The schema of the result of one run, by command. */
 export const resultSchemas: Readonly<Record<(typeof sweepingCommands)[number], Schema<unknown>>> = {

@@ -70,7 +70,8 @@ test.each([true, false])("A result of the whole matrix fits its own run and no o
   const [[, answer]] = JSON.parse(out).found;
   const { findMisfit } = sweepOf({ safety: true, recovery: false, isBrief }, () => 0);
   expect(findMisfit([run, answer])).toBeUndefined();
-  expect(findMisfit([0, answer])).toContain("is not about");
+  expect(findMisfit([run + 1, answer])).toContain("is not about");
+  expect(findMisfit([0, { ...answer, id: entriesOfTheMatrix[0]!.id }])).toContain("is not about");
 });
 
 test.each(["0/3", "4/3", "1", "a/b", "1/0"])("--shard %s is refused", async (shard) => {

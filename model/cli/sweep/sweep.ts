@@ -27,8 +27,6 @@ export const sweepOptions = {
 export interface Sweep<F = unknown> {
   /** The number of runs. */
   readonly runs: number;
-  /** The numbers of runs of earlier versions that had only the first ones. Their parts can still be merged. */
-  readonly formerRuns?: readonly number[];
   /**
    * Does the runs with these numbers until it is interrupted.
    *
@@ -51,7 +49,7 @@ export interface Sweep<F = unknown> {
  * @param command - the command with its arguments
  */
 export async function swept<F>(
-  { runs, formerRuns, gather, findMisfit, report }: Sweep<F>,
+  { runs, gather, findMisfit, report }: Sweep<F>,
   given: Given<typeof sweepOptions>,
   command: readonly string[],
   context: Context,
@@ -85,8 +83,7 @@ export async function swept<F>(
       );
     }
     const found = known.found as readonly Found<F>[];
-    if (known.runs !== runs && formerRuns?.includes(known.runs) !== true)
-      throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
+    if (known.runs !== runs) throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
     for (const one of found) {
       const misfit = findMisfit(one);
       if (misfit !== undefined) throw refuseResults(known, `run ${one[0]} ${misfit}`);
@@ -120,7 +117,7 @@ export async function swept<F>(
 }
 
 /** The error for merged results that are not those of their command. */
-function refuseResults({ interregnum }: Pick<Part, "interregnum">, why: string): InputError {
+export function refuseResults({ interregnum }: Pick<Part, "interregnum">, why: string): InputError {
   if (interregnum === build()) return new InputError("part-unreadable", `${why}\nRun the parts again.`);
   return new InputError(
     "part-version",

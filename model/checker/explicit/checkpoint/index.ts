@@ -61,6 +61,21 @@ export function* checkpointOf<V extends Vocabulary>(
   yield out.take();
 }
 
+/**
+ * The subject of a checkpoint, from its first bytes.
+ *
+ * @throws InputError with a code `checkpoint-…` if the bytes are no checkpoint, or are damaged
+ */
+export function readSubject(chunks: Iterable<Uint8Array>): Subject {
+  const iterator = chunks[Symbol.iterator]();
+  try {
+    return JSON.parse(new Decoder({ [Symbol.iterator]: () => iterator }).text()) as Subject;
+  } finally {
+    // This closes the file.
+    iterator.return?.();
+  }
+}
+
 /** Reads a checkpoint and resumes its exploration: first its tables, then the states. */
 export class Resumption<V extends Vocabulary> {
   readonly #from: Decoder;

@@ -5,10 +5,10 @@ import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import type { Context } from "../../options/command.ts";
 import type { ExitStatus } from "../../process/stage.ts";
-import { build } from "../../process/version.ts";
 import { noticingInterruption, swept } from "../../sweep/sweep.ts";
 import { explainCells } from "./below-table.ts";
 import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
+import { alwaysHadNotes, translateParts } from "./earlier-parts.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
 import { announce } from "./first-violation.ts";
 import { findWeight, listRefusedCells } from "./further-rows.ts";
@@ -33,26 +33,20 @@ export async function runOne(
   context: Context,
 ): Promise<ExitStatus> {
   const { noticed: terminal, wasInterrupted } = noticingInterruption(context.terminal);
-  const {
-    subject,
-    question,
-    entries: possible,
-    ...rest
-  } = await protocolFrom(argument, given, { ...context, terminal }, true);
+  const { subject, question, entries, ...rest } = await protocolFrom(argument, given, { ...context, terminal }, true);
   const call = readCall(argument, given);
   let expectation: Expectation | undefined;
   if (given.expect !== undefined) {
     const { openExpectation } = await import("./expect/expect.ts");
     const file = { path: given.expect, absolute: resolve(terminal.directory, given.expect), call };
     expectation = await terminal.interruptible(
-      async () => openExpectation(file, possible, given.update),
+      async () => openExpectation(file, entries, given.update),
       rest.mostSeconds,
     );
   }
-  const job = { ...rest, entries: possible };
-  // Parts of an earlier version could not ask for the notes, which were always printed then.
-  const isOfOtherVersion = context.merged !== undefined && context.merged.interregnum !== build();
-  const wanted = { trace: given.trace, notes: given.notes || isOfOtherVersion };
+  const merging = translateParts(entries, context);
+  const job = { ...rest, entries: merging.entries };
+  const wanted = { trace: given.trace, notes: given.notes || alwaysHadNotes(context) };
   const hasTable = !given.json && (expectation === undefined || given.update || given.notes);
   const table = new GrowingTable(subject, job.entries, question.recovery, terminal, wanted.notes);
   const isGrowing = hasTable && given.shard === undefined;
@@ -94,14 +88,14 @@ export async function runOne(
     const isCutShort = wasInterrupted() || comparison?.isCutShort === true;
     writeMatrixJunit(given.junit, terminal.directory, { all, refused, seconds, notes, differences, isCutShort });
     if (comparison !== undefined) return comparison.status;
-    if (context.merged === undefined && gathered.length < job.entries.length) return 3;
+    if (gathered.length < job.entries.length) return 3;
     const status = statusOfOne(all, gathered, refused);
     return status === 0 && wasInterrupted() ? 3 : status;
   };
   const sweep = sweepOf({ ...question, ...job, onFound, onBroken, recorded: expectation?.recorded }, report);
-  const status = await swept(sweep, given, command, { ...context, terminal: table.terminal });
+  const status = await swept(sweep, given, command, { ...merging.context, terminal: table.terminal });
   if (given.json || expectation !== undefined || reported === undefined) return status;
-  const isCutShort = wasInterrupted() || (context.merged === undefined && reported.length < job.entries.length);
+  const isCutShort = wasInterrupted() || reported.length < job.entries.length;
   const outcome = { all, refused, status, isCutShort, announced, rows: job.entries.length };
   const result = describeTable(outcome, terminal.paint);
   const next = given.trace ? [] : adviseNextStep(outcome, call, terminal.width);

@@ -2,7 +2,7 @@
 
 import { type Entry, rows } from "../../../catalogue/index.ts";
 import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
-import { type Answer, recoveryEvidenceIn } from "../../../matrix/answer.ts";
+import { recoveryEvidenceIn } from "../../../matrix/answer.ts";
 import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts";
 import { formatMark, markOf, markRecovery } from "../../../matrix/marks.ts";
 import { nameVerdict } from "../../../output/text/claims.ts";
@@ -16,7 +16,7 @@ import { describeTicks, legendOf, paintMark } from "../../report/answers.ts";
 import { breachCommandOf } from "../../report/found.ts";
 import { grid } from "../../report/grid.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
-import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
+import { type RowResult, sweepOf } from "./matrix-runs.ts";
 
 /**
  * Explores, as a sweep, whether each entry of the matrix recovers.
@@ -25,18 +25,18 @@ import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
  * The exit status is 0, or 3 after an interruption. It is never 1, because recovery is reported and not claimed.
  */
 export function recoveries(
+  entries: readonly Entry[],
   { json, trace }: { readonly json: boolean; readonly trace: boolean },
   terminal: Terminal,
-  isMerged: boolean,
-): Sweep<Answer> {
-  return sweepOf({ safety: false, recovery: true }, (gathered, seconds) => {
+): Sweep<RowResult> {
+  return sweepOf({ entries, safety: false, recovery: true }, (gathered, seconds) => {
     const all = gathered.flatMap(({ entry, answer }) => {
       const recovery = recoveryEvidenceIn(answer, entry);
       return recovery === undefined ? [] : { recovery, trial: answer.trial };
     });
     terminal.out(json ? JSON.stringify(asJson(all, seconds), null, 2) : asText(all, { seconds, trace }, terminal));
     const isInterrupted = all.some(({ recovery }) => recovery.exploration.stopped === "interrupted");
-    return isInterrupted || (!isMerged && all.length < entriesOfTheMatrix.length) ? 3 : 0;
+    return isInterrupted || all.length < entries.length ? 3 : 0;
   });
 }
 

@@ -1,9 +1,7 @@
 /** Explores the entries of the matrix, one after the other or in several threads. */
 
 import type { Worker } from "node:worker_threads";
-import { calm, storeCrash } from "../../../../spec/crisis.ts";
-import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
-import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
+import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
 import { hasItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
@@ -21,14 +19,7 @@ import type { PageQuestion } from "../docs-fault.ts";
 import type { BrokenPromise } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
 import type { EntrySource } from "./matrix-source.ts";
-import {
-  type Answered,
-  answerQuestion,
-  leaveUnanswered,
-  type Message,
-  type RowAnswer,
-  type Task,
-} from "./matrix-task.ts";
+import { type Answered, answerQuestion, type Message, type RowAnswer, type Task } from "./matrix-task.ts";
 
 /** An entry of the matrix, with its results. */
 export interface Gathered {
@@ -36,16 +27,14 @@ export interface Gathered {
   readonly answer: RowAnswer;
 }
 
-/** When an entry was added to the matrix: 0 for those from before version 0.1.0-e04b141. */
-function findAddition({ row, crisis }: Entry): number {
-  if (row === disconnectsRow.id) return 2;
-  return row === raftPrioritiesRow.id || crisis === storeCrash.name ? 1 : 0;
+/** What a part stores for one entry. */
+export interface RowResult {
+  readonly id: Entry["id"];
+  readonly answer: RowAnswer;
 }
 
-/** The entries that the matrix shows, in the order of its rows. New ones come last: stored parts refer to numbers. */
-export const entriesOfTheMatrix: readonly Entry[] = catalogue
-  .filter(({ row }) => row !== null)
-  .sort((a, b) => findAddition(a) - findAddition(b));
+/** The entries that the matrix shows, in the order of its rows. */
+export const entriesOfTheMatrix: readonly Entry[] = catalogue.filter(({ row }) => row !== null);
 
 /** The entries that a thread finds by their numbers. Without a source, they are those of the matrix. */
 export interface Loadable {
@@ -116,23 +105,21 @@ export async function gathered(
  *
  * @param report - prints the results, and returns the exit status
  */
-export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<RowAnswer> {
+export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<RowResult> {
   const { entries = entriesOfTheMatrix } = job;
-  const possible = entries.filter(({ missingFault }) => missingFault?.isImpossible !== true);
-  const usual = possible.filter((entry) => !isFurther(entry));
-  const withoutAdditions = [0, 1].map((last) => usual.filter((entry) => findAddition(entry) <= last).length);
-  const beforeFurtherRows = possible.flatMap((entry, number) => (isFurther(entry) ? number : []));
   return {
     runs: entries.length,
-    formerRuns: [...withoutAdditions, ...beforeFurtherRows, possible.length],
     gather: async (numbers, terminal) => {
       const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
-      return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
+      return some.map(({ entry, answer }) => [entries.indexOf(entry), { id: entry.id, answer }]);
     },
-    findMisfit: ([number, { safety, recovery, own, refusal }]) => {
-      if (entries[number]!.missingFault !== undefined) return undefined;
-      if (refusal !== undefined) return isFurther(entries[number]!) ? undefined : "has an error instead of results";
-      const { id, model, promise, own: ownModel } = entries[number]!;
+    findMisfit: ([number, result]) => {
+      const entry = entries[number]!;
+      const { id, model, promise, own: ownModel } = entry;
+      if (result.id !== id) return `is not about ${id}`;
+      const { safety, recovery, own, refusal } = result.answer;
+      if (!hasItsFault(entry)) return refusal === undefined ? "has results, and its row lacks its fault" : undefined;
+      if (refusal !== undefined) return isFurther(entry) ? undefined : "has an error instead of results";
       const isWhole = job.safety === !!safety && job.recovery === !!recovery && !!ownModel === !!own;
       if (!isWhole) return `does not have the results that are needed for ${id}`;
       if (safety === undefined) return undefined;
@@ -143,11 +130,7 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
     },
     report: (found, seconds) =>
       report(
-        found.map(([number, answer]) => {
-          const entry = entries[number]!;
-          // A part of an earlier version has results even for a row that lacks its fault.
-          return { entry, answer: leaveUnanswered(entry, answer) };
-        }),
+        found.map(([number, { answer }]) => ({ entry: entries[number]!, answer })),
         seconds,
       ),
   };

@@ -15,7 +15,7 @@ import { decideForPage, type PageAnswer, type PageQuestion } from "../docs-fault
 import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
 import { isUnfinished } from "./unfinished.ts";
 
-/** What a part stores for one entry. */
+/** The results for one entry, as plain data. */
 export interface RowAnswer extends PageAnswer {
   /** What the early search has reported, so that `merge` prints the same. */
   readonly early?: BrokenPromise;
@@ -50,7 +50,7 @@ export function leaveUnanswered(entry: Entry, answer: RowAnswer): RowAnswer {
   if (!hasPartOfItsFault(entry)) return { refusal, broken: [] };
   const [rest] = foundIn([{ entry, answer }]);
   const { own, broken = own === undefined ? [] : listBrokenPromises(entry, own) } = answer;
-  return { refusal, broken, isRestOpen: answer.isRestOpen ?? (rest === undefined || isUnfinished(rest)) };
+  return { refusal, broken, isRestOpen: rest === undefined || isUnfinished(rest) };
 }
 
 /** Answers the question for one entry. Yields progress. */

@@ -20,6 +20,7 @@ import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
 import { swept } from "../../sweep/sweep.ts";
+import { translateParts } from "./earlier-parts.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
 import { asJson } from "./matrix-json.ts";
 import { checkJunitPath, writeMatrixJunit } from "./matrix-junit.ts";
@@ -100,7 +101,6 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "option-conflict",
       "matrix: --junit and --recovers do not work together\nLeave out --recovers.",
     );
-  if (given.recovers) return swept(recoveries(given, terminal, context.merged !== undefined), given, command, context);
   if (isShort) {
     if (given.shard !== undefined || given.queue !== undefined || context.merged !== undefined) {
       throw new InputError(
@@ -120,8 +120,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       (isOpen(safetyOf(found)) && safetyOf(found).because === null) || found.exploration.stopped === "interrupted";
     return all.length < count || all.some(isUnknown) ? 3 : 0;
   }
+  const { entries, context: merging } = translateParts(entriesOfTheMatrix, context);
+  if (given.recovers) return swept(recoveries(entries, given, terminal), given, command, merging);
   const isBrief = !(given.json || given.trace);
-  const question = { safety: true, recovery: !given.safe, isBrief, isTimed: given.json };
+  const question = { entries, safety: true, recovery: !given.safe, isBrief, isTimed: given.json };
   const sweep = sweepOf(question, (gathered, seconds) => {
     const all = foundIn(gathered);
     terminal.out(
@@ -129,11 +131,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         ? JSON.stringify(asJson(all, seconds), null, 2)
         : asText(all, { seconds, traces: given.trace }, terminal),
     );
-    const count = context.merged === undefined ? entriesOfTheMatrix.length : all.length;
+    const count = entries.length;
     writeMatrixJunit(given.junit, terminal.directory, { all, seconds, isCutShort: all.length < count });
     return statusOf(all, count);
   });
-  return swept(sweep, given, command, context);
+  return swept(sweep, given, command, merging);
 }
 
 function asText(
