@@ -117,7 +117,7 @@ describe("ticks that pass while messages are in flight", () => {
     });
   });
 
-  test("can be left out of a scenario, as in version 0.1.0-79de08a", () => {
+  test("can be left out of a scenario", () => {
     const { lateTicks: _, cutMessages: __, ...released } = two;
     const counts = ({ states, transitions }: Exploration): unknown => [states, transitions];
     expect(counts(explore(model, released))).toEqual(counts(explore(model, two)));

@@ -31,7 +31,7 @@ export interface FaultState {
 export class Environments {
   /**
    * How many budgets a fault state has. The last one, late ticks, is left out if the scenario has
-   * none: checkpoints of version 0.1.0-79de08a do not have it.
+   * none: that is the format of checkpoints.
    */
   readonly budgetCount: number;
   readonly cuts: readonly Cut[];

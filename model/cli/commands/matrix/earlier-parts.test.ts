@@ -80,7 +80,10 @@ describe("A stored search for recovery", () => {
     ["violated", "holds", "refused"],
   ])("with “no outdated leader stays” %s and “led epochs are known” %s says: %s", (outdated, known, mark) => {
     const safety = { exploration: search({ "led epochs are known": known }), onFifo: null };
-    const exploration = search({ "one leads for good": "holds", "process 1 does not stay an outdated leader": outdated });
+    const exploration = search({
+      "one leads for good": "holds",
+      "process 1 does not stay an outdated leader": outdated,
+    });
     const [{ answer }] = translate([entry], [{ safety, recovery: { exploration } }]) as [RowResult];
     const [cell] = foundIn([{ entry, answer }]).filter(hasRecovery);
     expect(formatMark(markRecovery(recoveryOf(cell!)))).toBe(mark);

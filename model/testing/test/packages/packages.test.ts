@@ -95,7 +95,7 @@ describe.skipIf(isMissing)("With npm run test:packages", () => {
     ]);
   });
 
-  test("ioredis-mock can be shared, as the manual of version 0.1.0-e04b141 said", async () => {
+  test("ioredis-mock can be shared", async () => {
     const Redis = createRequire(import.meta.url)("ioredis-mock");
     const shared = async (): Promise<never> => {
       const redis = new Redis();
