@@ -85,6 +85,9 @@ test("They pass through frames, a storage and logs", async () => {
   // Alone, it can know the leader only from its storage.
   const again = await start(1);
   await vi.advanceTimersByTimeAsync(500);
+  // A protocol that states no needs first waits for the others.
+  expect(again.leadership.leader).toBeNull();
+  await vi.advanceTimersByTimeAsync(2500);
   expect(again.leadership.leader).toBe(2);
   await close([again]);
   expect(errors).toEqual([]);

@@ -235,6 +235,8 @@ function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cl
     findRequirements(algorithm, cluster);
     algorithm.protocol.leadership(cluster, algorithm.protocol.init(cluster));
     algorithm.protocol.timers(given);
+    // A handover reads these, and must not be the first to miss a parameter.
+    algorithm.requests?.(cluster.self, cluster);
     checkCopy(algorithm, cluster);
   } catch (cause) {
     const message = `createElector: ${cause instanceof Error ? cause.message : String(cause)}`;

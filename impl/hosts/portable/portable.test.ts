@@ -284,7 +284,7 @@ describe("the order of names", () => {
   });
 
   test.each([
-    ["wraps Raft, and declares nothing", { hostRequirements: undefined }, 0],
+    ["wraps Raft, and declares nothing", { hostRequirements: undefined }, 6],
     ["is a renamed copy of Raft", { name: "mine" }, 6],
     ["declares that it needs nothing", { name: "mine", hostRequirements: () => ({ needs: [], lacks: [] }) }, 0],
     ["declares that it needs one order", { hostRequirements: () => ({ needs: ["one order"], lacks: [] }) }, 6],

@@ -363,8 +363,11 @@ test("A copy that 0.5.0 has written is checked and runs as before", { tags: ["lo
   expect(
     (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=1", "--requests", "0"], { directory })).status,
   ).toBe(0);
-  const lines = await run(old, { isMessage: isRaftMessage, parameters: {} });
+  const lines = await run(old, { isMessage: isRaftMessage });
   expect([listEpochs(lines), listComplaints(lines)]).toEqual([[1], []]);
+  // It keeps its defaults to itself, so its requests need all parameters.
+  const partial = await run(old, { isMessage: isRaftMessage, parameters: {} });
+  expect(partial).toEqual(names.map(() => expect.stringContaining("createElector: ")));
   expect(await run(old)).toEqual(names.map(() => expect.stringContaining("isMessage is missing")));
 });
 

@@ -121,9 +121,9 @@ test("Some parameters are enough, and a misspelt one does not get a default", ()
   expect(() => raftProduction.init({ ...cluster, leaderLease: true })).toThrow(/the cluster has leaderLease/);
 });
 
-test("A switch of the token ring that an object leaves out stays off", () => {
+test("A switch of the token ring that an object leaves out has its default", () => {
   const cluster = { self: 1, processes: three, parameters: { skip: true } };
-  expect(tokenRing.leadership(cluster, tokenRing.init(cluster))).toEqual({ leader: null });
+  expect(tokenRing.leadership(cluster, tokenRing.init(cluster))).toEqual({ leader: null, epoch: 0 });
 });
 
 test("A wrapper with the type of our protocol sees a whole cluster, and a caller's types are checked", () => {
