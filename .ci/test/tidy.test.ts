@@ -22,6 +22,23 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 const runtimes = /^impl\/hosts\/(node|portable|browser|runner|store)\/(?!spread\/reducer\/)/;
 const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
+/** The readers of stored data. Each translates an old format once, and may say which release wrote it. */
+const readersOfStoredData: readonly string[] = [
+  "impl/hosts/portable/kept.ts",
+  "model/catalogue/earlier/",
+  "model/cli/commands/matrix/earlier-parts.ts",
+  "model/cli/commands/matrix/expect/file.ts",
+  "model/cli/sweep/results.ts",
+  "spec/algorithms/lease/vocabulary.ts",
+];
+
+const versions = contents.get("CHANGELOG.md")!.match(/(?<=^## )\d+\.\d+\.\d+/gm)!;
+const release = new RegExp(`(?<![\\d.])(${versions.join("|").replaceAll(".", "\\.")})(?!\\.?\\d)`);
+
+const source = files.filter(
+  (file) => /^(spec|impl|model|proofs|docs\/generator|\.scripts)\/.*\.(tsx?|js)$/.test(file) && !isTest(file),
+);
+
 const bans: readonly Ban[] = [
   {
     what: /\bMath\.random\b/,
@@ -57,6 +74,12 @@ const bans: readonly Ban[] = [
     instead: "`[...list].sort()`, since Hermes, the engine of React Native, lacks this method",
     within: modulesOf("impl").filter((file) => !isTest(file)),
   },
+  {
+    what: release,
+    instead:
+      "delete the code that only old programs need, or translate the old format in a listed reader of stored data",
+    within: source.filter((file) => !readersOfStoredData.some((reader) => file.startsWith(reader))),
+  },
 ];
 
 describe("Patterns that must not occur", () => {
@@ -78,8 +101,14 @@ describe("Patterns that must not occur", () => {
     ["const now = Date.now();", 1],
     ["// biome-ignore lint/suspicious/noExplicitAny: because", 3],
     ["// @ts-ignore", 4],
+    ["// Peers of 0.5.0 send no tick.", 6],
+    ["// As in version 0.1.0-79de08a.", 6],
   ])("The ban finds %s", (line, ban) => {
     expect(line).toMatch(bans[ban]!.what);
+  });
+
+  test.each(readersOfStoredData)("%s names a release: if not, take it off the list of readers", (reader) => {
+    expect(source.some((file) => file.startsWith(reader) && release.test(contents.get(file)!))).toBe(true);
   });
 });
 
