@@ -75,6 +75,8 @@ const firstRows = [
 export interface Merging {
   readonly entries: readonly Entry[];
   readonly context: Context;
+  /** Set for translated parts. The oldest versions always printed the notes, so their commands cannot ask for them. */
+  readonly hasNotes?: true;
 }
 
 /**
@@ -99,12 +101,7 @@ export function translateParts(entries: readonly Entry[], context: Context): Mer
   const lacking = entries.filter((entry) => isSearched(entry) && !present.includes(entry));
   if (lacking.length > 0)
     terminal.err(`These parts are older than these rows: ${lacking.map(({ id }) => id).join("; ")}.`);
-  return { entries: present, context: { ...context, merged: { ...merged, found } } };
-}
-
-/** Whether the version of the parts always printed the notes. Its commands cannot have `--notes`. */
-export function alwaysHadNotes({ merged }: Context): boolean {
-  return merged !== undefined && /^0\.[1-3]\./.test(merged.interregnum);
+  return { entries: present, context: { ...context, merged: { ...merged, found } }, hasNotes: true };
 }
 
 function isEarlier({ interregnum, found }: Merged): boolean {

@@ -8,7 +8,7 @@ import type { ExitStatus } from "../../process/stage.ts";
 import { noticingInterruption, swept } from "../../sweep/sweep.ts";
 import { explainCells } from "./below-table.ts";
 import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
-import { alwaysHadNotes, translateParts } from "./earlier-parts.ts";
+import { translateParts } from "./earlier-parts.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
 import { announce } from "./first-violation.ts";
 import { findWeight, listRefusedCells } from "./further-rows.ts";
@@ -46,7 +46,7 @@ export async function runOne(
   }
   const merging = translateParts(entries, context);
   const job = { ...rest, entries: merging.entries };
-  const wanted = { trace: given.trace, notes: given.notes || alwaysHadNotes(context) };
+  const wanted = { trace: given.trace, notes: given.notes || merging.hasNotes === true };
   const hasTable = !given.json && (expectation === undefined || given.update || given.notes);
   const table = new GrowingTable(subject, job.entries, question.recovery, terminal, wanted.notes);
   const isGrowing = hasTable && given.shard === undefined;
