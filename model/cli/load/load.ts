@@ -12,7 +12,6 @@ import { listed } from "../../output/text/words.ts";
 import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
 import type { Exports } from "./compile.ts";
-import { importProblem } from "./import-problem.ts";
 import { isAsImported, mayImport } from "./imported-files.ts";
 import { offeredImports } from "./own-package.ts";
 
@@ -172,7 +171,9 @@ async function imported(file: string, path: string): Promise<{ exports: Exports;
   try {
     return { exports: exportsOf(await importFile(real, tsconfig)), compilerOptions: resolveOptions(tsconfig) };
   } catch (error) {
-    throw error instanceof InputError ? error : importProblem(error, file, path, tsconfig);
+    if (error instanceof InputError) throw error;
+    const { importProblem } = await import("./import-problem.ts");
+    throw importProblem(error, file, path, tsconfig);
   }
 }
 
