@@ -28,7 +28,7 @@ export {
 export { EpochGraphs } from "./epoch-graphs.ts";
 export { createFacts, type Facts, isPartOf } from "./facts.ts";
 export { countWalkSteps, findFailover, mostStatesForAProbe, raiseBounds } from "./failover.ts";
-export { type Harder, mostRequests, type OpenFault, openFault, type TickBudget, tickBudgets } from "./harder.ts";
+export { mostRequests, type OpenFault, openFault, type TickBudget, tickBudgets } from "./harder.ts";
 export { mayDrift } from "./in-sets.ts";
 export { isCounted, isFinished, judge } from "./judge.ts";
 export type { LongRun } from "./long-run.ts";
