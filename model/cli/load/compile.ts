@@ -24,7 +24,7 @@ import { InputError, said } from "../../checker/util/errors.ts";
 import { reason } from "../input/read-bytes.ts";
 import { isOfUser, noteImport } from "./imported-files.ts";
 import { isCommonJs } from "./module-kind.ts";
-import { offerToImport, offerToRequire } from "./own-package.ts";
+import { leaveOfferedToNode, offerToImport, offerToRequire } from "./own-package.ts";
 import { findConfig, includes, resolveOptions, type Tsconfig } from "./tsconfig.ts";
 
 /** The exports of a module, as `import` gives them. */
@@ -75,6 +75,7 @@ async function requireCommonJs(file: string, applied: Tsconfig): Promise<Exports
   offerToRequire();
   const { register } = await import("tsx/cjs/api");
   const loader = withConfig(applied, () => register({ namespace: randomUUID() }));
+  leaveOfferedToNode();
   const exports: unknown = loader.require(file, import.meta.url);
   const hasParts = typeof exports === "object" && exports !== null && "protocol" in exports;
   return { ...(hasParts ? exports : {}), default: exports };

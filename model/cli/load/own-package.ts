@@ -8,6 +8,10 @@ export const offeredImports: RegExp = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
 /** This file. Node reports it as the importer of this package, so code that explains errors must know it. */
 export const offeringFile: string = fileURLToPath(import.meta.url);
 
+const loader = Module as unknown as {
+  _resolveFilename(request: string, parent: Module | null | undefined, ...rest: readonly unknown[]): string;
+};
+
 const isOffered = { toImport: false, toRequire: false };
 
 /**
@@ -30,9 +34,6 @@ export function offerToImport(): void {
 export function offerToRequire(): void {
   if (isOffered.toRequire) return;
   isOffered.toRequire = true;
-  const loader = Module as unknown as {
-    _resolveFilename(request: string, parent: Module | null | undefined, ...rest: readonly unknown[]): string;
-  };
   const resolve = loader._resolveFilename.bind(loader);
   const { resolve: resolveHere } = createRequire(import.meta.url);
   loader._resolveFilename = (request, parent, ...rest) => {
@@ -44,6 +45,20 @@ export function offerToRequire(): void {
       if (isFromHere || !offeredImports.test(request) || !isMissing(error)) throw error;
       return resolveHere(request);
     }
+  };
+}
+
+/**
+ * Call this after a CommonJS loader of tsx was registered. Node then loads the offered packages itself, which takes less
+ * time than to compile their ES modules to CommonJS. tsx compiles the files whose names have its query.
+ */
+export function leaveOfferedToNode(): void {
+  // Node 22 can require an ES module only since 22.12.
+  if (!Reflect.get(process.features, "require_module")) return;
+  const resolve = loader._resolveFilename.bind(loader);
+  loader._resolveFilename = (request, ...rest) => {
+    const name = resolve(request, ...rest);
+    return offeredImports.test(request) ? name.replace(/(?<=\.c?js)\?namespace=[\w-]+$/, "") : name;
   };
 }
 
