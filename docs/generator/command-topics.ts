@@ -49,7 +49,7 @@ A command ends with status 2 and names the cause if a file is damaged or too lar
 
 - JSON may be nested 500 deep. Its value must also fit into Node's heap. If Node runs out of memory, allow more with \`NODE_OPTIONS=--max-old-space-size=8192\`. \`explore\` plays logs of up to 256 MB.
 - Text may be UTF-8, or UTF-16 with a byte-order mark, as PowerShell writes it. Lines may end with LF or CRLF. A log that was reformatted is refused. \`validate --crashed\` accepts an empty log.
-- A pipe works like a file, also as \`/dev/stdin\`. The command waits until the writer has closed it, and only then checks the size of JSON or of a script. A device, such as a terminal, is refused.
+- A pipe works like a file, also as \`/dev/stdin\`. The command waits until the writer has closed it. A device, such as a terminal, is refused.
 - The checksums of parts, logs and checkpoints detect accidents, but are not signatures. If somebody edits a state in a trace, \`replay\` cannot tell that from a change of the protocol. \`merge\` cannot notice a plausible edit in a part that has no checksum.
 
 Names of protocols, claims and files can be any text. The output escapes control characters, changes of text direction, commands of GitHub's runner, and the markup of DOT, SVG and JUnit. What your own file prints is not changed.`;

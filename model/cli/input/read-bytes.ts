@@ -1,5 +1,5 @@
 /** Reads the bytes of a file or a pipe, up to a limit. A read from a pipe waits for its writer, as `cat` does. */
-import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { InputError, said } from "../../checker/util/errors.ts";
 import { formatSize } from "../../output/input/limits.ts";
 
@@ -19,15 +19,7 @@ export interface InputFile {
  * @throws InputError with the code of the file if it cannot be read or is too large
  */
 export function readBytes(file: InputFile): Uint8Array {
-  try {
-    checkFile(file);
-    const bytes = readFileSync(file.absolute);
-    // A pipe has no size before it is read.
-    checkSize(bytes.length, file);
-    return bytes;
-  } catch (error) {
-    throw error instanceof InputError ? error : refuse(file, reason(error));
-  }
+  return Buffer.concat(Array.from(readInChunks(file), (chunk) => chunk.slice()));
 }
 
 /** Like {@link readBytes}, for logs and checkpoints, which have gigabytes. Each chunk is overwritten by the next. */

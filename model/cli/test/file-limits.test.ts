@@ -80,6 +80,11 @@ describe.skipIf(process.platform === "win32")("A pipe", () => {
     const out = execFileSync("sh", args, { cwd: directory });
     expect(JSON.parse(out.toString())).toEqual(JSON.parse((await run("replay", trace, "--json")).out));
   });
+
+  test("A pipe without an end is refused at the limit", { tags: "long" }, () => {
+    const args = ["-c", 'yes | "$0" "$1" replay /dev/stdin', process.execPath, join(root, "model/cli/bin.js")];
+    expect(() => execFileSync("sh", args, { cwd: directory, stdio: "pipe" })).toThrow("larger than the limit");
+  });
 });
 
 describe("Logs", () => {
