@@ -84,7 +84,7 @@ describe.each(["module", "commonjs"])("In a package of the type %s", (type) => {
 
   test.each<[string, Files]>([
     ["no", {}],
-    ["an empty", { "tsconfig.json": "// Nothing yet.\n" }],
+    ["a recent target in its", { "tsconfig.json": '{ "compilerOptions": { "target": "ES2022" } }' }],
   ])("with %s tsconfig.json, fields are defined", { tags }, async (_, files) => {
     expect(await readNames(writeProject({ ...manifest, ...sources, ...files }))).toEqual(["defined", "defined"]);
   });
@@ -113,7 +113,7 @@ describe.each(["module", "commonjs"])("In a package of the type %s", (type) => {
     const root = writeProject({
       ...manifest,
       ...sources,
-      "tsconfig.json": JSON.stringify({ compilerOptions }),
+      "tsconfig.json": JSON.stringify({ compilerOptions: { target: "es2022", ...compilerOptions } }),
       "src/p.ts": sources["src/p.ts"].replace("./fields.ts", from),
     });
     expect(await readNames(root)).toEqual(["defined", "defined"]);
@@ -253,5 +253,24 @@ describe.each<[string, Files]>([
 
     writeFileSync(join(root, name), lines.with(index, "timers: missing,").join("\n"));
     expect(check()).toMatchObject({ status: 2, stderr: expect.stringContaining(`${name}:${index + 1}:`) });
+  });
+});
+
+describe("A configuration without a target", () => {
+  const writeOptions = (compilerOptions: object): Files => ({ "tsconfig.json": JSON.stringify({ compilerOptions }) });
+
+  test("is refused for a class with fields, which compilers treat differently", async () => {
+    const root = writeProject({ ...sources, ...writeOptions({ strict: true }) });
+    const message = expect.stringMatching(/fields\.ts has a class with fields.*\n.*Set target/);
+    await expect(loadModel("src/p.ts", root)).rejects.toMatchObject({ code: "file-tsconfig", message });
+  });
+
+  test("serves if its module implies a target, or if no class has fields", async () => {
+    const implied = writeProject({ ...sources, ...writeOptions({ module: "NodeNext" }) });
+    const plain = writeProject({ "src/p.ts": writeNamed('"plain"'), "tsconfig.json": "// Nothing yet.\n" });
+    expect([await readNames(implied), await readNames(plain)]).toEqual([
+      ["defined", "defined"],
+      ["plain", "plain"],
+    ]);
   });
 });

@@ -134,6 +134,7 @@ async function checkClasses(sources: Iterable<string>, applied: Tsconfig, main: 
   for (const source of sources) {
     const own = isOfUser(source) && /\.(?:[cm]?ts|tsx)$/.test(source) ? findConfig(source, known) : undefined;
     if (own === undefined) continue;
+    await checkFieldsAreDecided(source, own);
     const isApplied = includes(applied, source);
     const options = [own, isApplied ? applied : undefined].map(pickClassOptions);
     if (options[0] === options[1]) continue;
@@ -148,6 +149,24 @@ async function checkClasses(sources: Iterable<string>, applied: Tsconfig, main: 
       `${source} has other classes under its own ${own.path} than under ${other}, with which the protocol is compiled\n${remedy}, or import the compiled file.`,
     );
   }
+}
+
+/**
+ * Without a `target`, TypeScript 5 assigns the fields of a class, while TypeScript 6 and bundlers define them. A `module`
+ * for Node implies a target at which all define them.
+ *
+ * @throws InputError `file-tsconfig` if the code of a file depends on that
+ */
+async function checkFieldsAreDecided(source: string, own: Tsconfig): Promise<void> {
+  const { target, useDefineForClassFields, experimentalDecorators, module } = own.config.compilerOptions ?? {};
+  if (target || typeof useDefineForClassFields === "boolean" || /^node/i.test(module ?? "")) return;
+  const compileWith = (defines: boolean): Promise<string> =>
+    compile(source, JSON.stringify({ compilerOptions: { experimentalDecorators, useDefineForClassFields: defines } }));
+  if ((await compileWith(true)) === (await compileWith(false))) return;
+  throw new InputError(
+    "file-tsconfig",
+    `${source} has a class with fields, and ${own.path} does not say how these are compiled\nCompilers differ in that. Set target or useDefineForClassFields there.`,
+  );
 }
 
 /** The options that decide what a class does, as the text of a configuration. */
