@@ -39,6 +39,8 @@ export class Admission {
   readonly voting: Voting;
   /** The parameters, as the terms have them. */
   readonly parameters: unknown;
+  /** Whether this boot needs a majority for its order, and the process has taken part with another list or order. */
+  isReordering = false;
   readonly #self: ProcessId;
   readonly #names: Names;
   /** The wait for a majority with the same order; `null` if this boot needs none. */
@@ -81,6 +83,7 @@ export class Admission {
     // Some algorithms let a process lead before it has heard of any other.
     const waits = isNew && hasEpochs && this.lists.order !== undefined;
     this.#agreement = waits ? new Agreement(this.#self, this.lists.members) : null;
+    this.isReordering = waits && kept?.durable !== undefined;
   }
 
   /** Checks the terms of another process. */

@@ -172,8 +172,13 @@ export class FixedList implements Membership {
     if (gate.isClosed || gate.isResting || early === null) return;
     if (this.#admission.mustWait || !this.#awaited.every((other) => network.reaches(other))) return;
     this.#early = null;
-    const oldestMs = performance.now() - network.mostAgeMs;
-    this.#start(early.filter(({ atMs }) => atMs >= oldestMs).map(({ frame }) => frame));
+    const start = (): void => {
+      const oldestMs = performance.now() - network.mostAgeMs;
+      this.#start(early.filter(({ atMs }) => atMs >= oldestMs).map(({ frame }) => frame));
+    };
+    // The majority may have outvoted a process with the old order, which can still hold a lease.
+    if (this.#admission.isReordering) gate.restFor(1 / 3, start);
+    else start();
   }
 
   /** A process that this one refuses may have a leader, so this one must not elect another. */
@@ -244,7 +249,7 @@ export class FixedList implements Membership {
     if (firstEpoch > stored) return firstEpoch;
     throw new HostError(
       "option",
-      `the list of processes or voters has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
+      `the list of processes, the voters or the option algorithm has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
     );
   }
 
