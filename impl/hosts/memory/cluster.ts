@@ -1,5 +1,5 @@
 import type { Model } from "../../../spec/model.ts";
-import { fillParameters } from "../../../spec/parameters.ts";
+import { fillFromModel } from "../../../spec/parameters.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
 import { hostAlgorithm } from "../as-checked.ts";
@@ -273,7 +273,7 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const anyOptions = options as unknown as MemoryOptions<Vocabulary>;
   const anyAlgorithm = hostAlgorithm(algorithm as unknown as Model);
   const chosen = options.parameters ?? algorithm.parameters ?? null;
-  const parameters = fillParameters(algorithm.protocol, chosen);
+  const parameters = fillFromModel(algorithm, chosen);
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };

@@ -182,3 +182,10 @@ test.each([false, true])("A transfer waits for the work, and the lead is given u
   expect(leadersOf(cluster)).toEqual([isDown ? expect.any(Number) : heir.id]);
   expect(leader.reign).toBeNull();
 });
+
+test("A parameter that is left out has its value in the model, as with check --set", () => {
+  const cluster = createMemoryCluster({ algorithm: raftProductionModel, size: 1, parameters: { leaderLease: true } });
+  cluster.advance(1);
+  const { parameters } = JSON.parse(cluster.processes[0]!.logs[0]!.split("\n")[0]!);
+  expect(parameters).toEqual({ ...raftProductionModel.parameters, transfer: false, leaderLease: true });
+});

@@ -1,6 +1,6 @@
 import type { MessageTest } from "../../../spec/messages.ts";
 import type { Model } from "../../../spec/model.ts";
-import { fillParameters } from "../../../spec/parameters.ts";
+import { fillFromModel, fillParameters } from "../../../spec/parameters.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { isOurName } from "../../algorithms/requirements.ts";
 import { hostAlgorithm } from "../as-checked.ts";
@@ -18,7 +18,7 @@ import { HostError } from "./error.ts";
 import { describeMisspeltName, numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
 import { arrangeCluster } from "./order.ts";
-import { completeParameters, stateSwitches } from "./parameters.ts";
+import { completeParameters, stateParameters } from "./parameters.ts";
 import { standard } from "./standard.ts";
 
 /** The options of one process of an election that do not depend on its transport and storage. */
@@ -50,7 +50,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /** Whether this process competes for the lead. You can change it later. @defaultValue `true` */
   readonly mayLead?: boolean;
   /**
-   * The algorithm's parameters. For your own protocol, give all of them. In our algorithms and their copies, one that you leave out has its default.
+   * The algorithm's parameters. For your own protocol, give all of them. In our algorithms and their copies, one that you leave out has its value in the model.
    *
    * @remarks
    * You can name a process by its name wherever the protocol's `namesInParameters` says so, as ours do. Elsewhere, use
@@ -129,7 +129,7 @@ export interface Checked {
   readonly names: Names;
   readonly tickMs: number;
   readonly queueMost: number;
-  /** The parameters in the terms: those that were given, and each switch that is on. With names in them, all. */
+  /** The parameters in the terms: see `stateParameters`. If they had names in them, all of them. */
   readonly statedParameters: unknown;
   /** Whether the program has left the algorithm to the host. Otherwise its list is fixed. */
   readonly agreesOnVoters: boolean;
@@ -167,9 +167,10 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const chosen = given.parameters ?? algorithm.parameters ?? null;
   const isOurs = isProduction(algorithm, { self: id, processes: ids, parameters: null });
   const written = isOurs ? completeParameters(chosen, algorithm.parameters) : chosen;
-  const withDefaults = fillParameters(algorithm.protocol, written);
+  const withDefaults = fillFromModel(algorithm, written);
   const { parameters: filled, warnings } = numberParameters(algorithm.protocol, withDefaults, listed);
-  const statedParameters = filled === withDefaults ? stateSwitches(written, filled) : filled;
+  const statedParameters =
+    filled === withDefaults ? stateParameters(written, filled, fillParameters(algorithm.protocol, null)) : filled;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
   const options = {

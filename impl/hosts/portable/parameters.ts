@@ -1,5 +1,6 @@
 /** The parameters as a program gives them: only those that differ, and with names. */
 import type { ProductionParameters } from "../../../spec/algorithms/raft-production/vocabulary.ts";
+import { isEqual } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { HostError } from "./error.ts";
 
@@ -24,10 +25,16 @@ export function completeParameters(given: unknown, defaults: unknown): unknown {
   return { ...Object(defaults), ...Object.fromEntries(present) };
 }
 
-/** The given parameters, and each switch that is on by default. Processes compare these, so no switch is left to a guess. */
-export function stateSwitches(given: unknown, filled: unknown): unknown {
+/**
+ * The parameters that processes compare: the given ones, each switch that is on, and each value that is not the default
+ * of the protocol. So two processes with the same text run with the same values.
+ */
+export function stateParameters(given: unknown, filled: unknown, defaults: unknown): unknown {
   if (!isRecord(given) || !isRecord(filled)) return given;
-  return { ...given, ...Object.fromEntries(Object.entries(filled).filter(([, value]) => value === true)) };
+  const added = Object.entries(filled).filter(
+    ([key, value]) => value === true || !isEqual(value, Object(defaults)[key]),
+  );
+  return { ...given, ...Object.fromEntries(added) };
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -2,7 +2,9 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { journalOf, journalsOf, validated } from "../../../model/cli/cluster/validate.ts";
+import { createMemoryStorage } from "../test/bus.ts";
 import { advance, Fleet, upTo } from "../test/fleet.ts";
+import { NamedCluster, names } from "../test/named-cluster.ts";
 import { withoutGreeting, withoutTerm } from "../test/other-version.ts";
 import { standard } from "./standard.ts";
 
@@ -115,6 +117,39 @@ describe("With a fixed list", () => {
     }
     expect([fleet.mostWorks, fleet.leaders.length]).toEqual([1, 1]);
     expect(fleet.errors).toContainEqual(expect.stringContaining("process 3 was started with other parameters"));
+  });
+
+  test("a new order outwaits the lease that the old first process has granted", async () => {
+    const cluster = new NamedCluster();
+    const storages = new Map(names.map((id) => [id, createMemoryStorage()]));
+    for (const id of names) await cluster.start(id, { ...pick("lease"), storage: storages.get(id) });
+    await advance(5_000);
+    const old = cluster.electors.find(({ reign }) => reign !== null)!;
+    const others = cluster.electors.filter((elector) => elector !== old).reverse();
+    const processes = [...others, old].map((elector) => elector.nameOf(elector.id));
+    const overlaps: boolean[] = [];
+    for (const [index, elector] of others.entries()) {
+      await advance(1_000);
+      await Promise.all([elector.close(), advance(10)]);
+      const id = processes[index]!;
+      const restarted = await cluster.start(id, { ...pick("lease"), processes, storage: storages.get(id) });
+      restarted.on("leader", () => overlaps.push(old.reign !== null));
+    }
+    await advance(10_000);
+    expect(overlaps).toEqual([false]);
+  });
+
+  test("a parameter that is left out has its value in the model, and the terms say so", async () => {
+    const fleet = createFleet();
+    const { model } = registry["paxos"]!;
+    const quorums = { phase1: [[1]], phase2: [[1]] };
+    const parameters = { backOff: true };
+    await fleet.start([1], three, { algorithm: { ...model, parameters: { ...parameters, quorums } }, parameters });
+    await fleet.whenReady([1]);
+    await fleet.start([2], three, { algorithm: model, parameters });
+    await advance(5_000);
+    expect(fleet.leaders).toEqual([1]);
+    expect(fleet.errors).toContainEqual(expect.stringContaining("process 2 was started with other parameters"));
   });
 
   test("a switch that is left out has its default, and is named in the terms", async () => {

@@ -3,7 +3,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Model } from "../../../spec/model.ts";
-import { fillParameters } from "../../../spec/parameters.ts";
+import { fillFromModel } from "../../../spec/parameters.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { refutationOf } from "../liveness/check-lasso.ts";
 import { testGaps } from "../reduction/epochs/index.ts";
@@ -165,14 +165,14 @@ class Retaking<V extends Vocabulary> {
   }
 
   /** Starts in the initial states that match the schedule; if there are none, in the first initial state. */
-  begin({ processes, parameters, timers, states }: Schedule, { protocol }: Model<V>): Retaken["refused"] {
+  begin({ processes, parameters, timers, states }: Schedule, model: Model<V>): Retaken["refused"] {
     const space = this.#space;
     const all: Reached[] = [];
     for (const _ of space.initial((vector, environment, violated) => {
       all.push({ state: Int32Array.of(...vector, environment), change: 0, violated, from: null });
     }));
     const order = canonical(processes);
-    const wanted = canonical(fillParameters(protocol, parameters ?? null));
+    const wanted = canonical(fillFromModel(model, parameters ?? null));
     const fitting = all.filter(({ state }) => {
       const { configuration } = space.environments.faultState(state[space.size]!);
       const { parameters: own, processes: ids } = space.protocol.configurations[configuration]!;

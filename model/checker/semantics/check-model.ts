@@ -1,7 +1,7 @@
 import { type Claim, isLiveness, livenessKinds, type StateClaim } from "../../../spec/claim.ts";
 import { type Crisis, calm, everythingBut } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
-import { fillParameters } from "../../../spec/parameters.ts";
+import { fillFromModel } from "../../../spec/parameters.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { canonical, NotPlain, writeJson } from "../util/canonical-json.ts";
@@ -205,7 +205,7 @@ export function configurationsOf<V extends Vocabulary>(
   size: number,
   given: V["Parameters"],
 ): readonly Configuration<V>[] {
-  const parameters = fillParameters(model.protocol, given);
+  const parameters = fillFromModel(model, given);
   const where = model.protocol.name;
   const processes = Array.from({ length: size }, (_, i) => i + 1);
   let offered: unknown;
