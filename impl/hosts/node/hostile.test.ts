@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
-import { type Frame, mostBytes } from "../portable/frames.ts";
+import { type Frame, greeting, mostBytes } from "../portable/frames.ts";
 import { encoded } from "../test/frames.ts";
 import { freePorts } from "../test/ports.ts";
 import { createElector, type Elector } from "./index.ts";
@@ -44,10 +44,18 @@ const hello: Frame = {
   from: 1,
   incarnation: 50,
   to: 2,
-  toIncarnation: null,
+  toIncarnation: greeting,
   kind: "hello",
   content: "raft",
 };
+const terms = { members: [1, 2, 3], parameters: raftModel.parameters, epoch: 0, beatMs: 1e6, tickMs: 1e6 };
+
+/** The hello and the terms of an incarnation of process 1, after which messages may follow. */
+function greet(incarnation = hello.incarnation): Buffer {
+  const frames: readonly Frame[] = [hello, { ...hello, kind: "terms", content: terms }];
+  return Buffer.concat(frames.map((frame) => encoded({ ...frame, incarnation })!));
+}
+
 const candidacy = { type: "RequestVote", term: 9, lastLogTerm: 0, lastLogIndex: 0 };
 const message = (change: object): Frame => ({
   ...hello,
@@ -62,6 +70,7 @@ const countRefused = (): number => Object.values(victim.counters.refused).reduce
 /** Writes bytes to the process, waits until it has counted another refusal, and closes. */
 async function attack(bytes: Buffer, isAnswered = false): Promise<void> {
   const before = countRefused();
+  const wasConnected = victim.connected.includes(1);
   const socket = connect({ port, host: "127.0.0.1" });
   socket.on("error", () => {});
   let answer = 0;
@@ -73,6 +82,8 @@ async function attack(bytes: Buffer, isAnswered = false): Promise<void> {
   // The answer may arrive after the refusal was counted.
   if (isAnswered) expect(await until(() => answer > 0, 115_000)).toBe(true);
   socket.destroy();
+  // A standing connection would hold back the next one.
+  if (!wasConnected) expect(await until(() => !victim.connected.includes(1), 115_000)).toBe(true);
 }
 
 /** The state that must not change, whatever arrives. */
@@ -97,6 +108,7 @@ describe("refused input changes nothing, and is counted by its reason", () => {
     ["another version", () => [framed('[2,"interregnum",1,50,2,null,"hello","raft"]')]],
     ["no hello", () => [message({})]],
     ["no hello", () => [hello, hello]],
+    ["garbage", () => [hello, message({})]],
     ["another cluster", () => [{ ...hello, cluster: "other" }]],
     ["another protocol", () => [{ ...hello, content: "bully" }]],
     ["stranger", () => [{ ...hello, from: 9 }]],
@@ -104,13 +116,13 @@ describe("refused input changes nothing, and is counted by its reason", () => {
     ["stranger", () => [{ ...hello, from: 3 }]],
     ["stranger", () => [{ ...hello, from: 2 }]],
     ["stranger", () => [{ ...hello, to: 1 }]],
-    ["stranger", () => [hello, message({ from: 3 })]],
-    ["stranger", () => [hello, message({ incarnation: 51 })]],
-    ["not a message", () => [hello, message({ content: { ...candidacy, term: -1 } })]],
-    ["not a message", () => [hello, message({ content: { ...candidacy, extra: 1 } })]],
-    ["not a message", () => [hello, message({ content: null })]],
-    ["for another incarnation", () => [hello, message({ toIncarnation: incarnation - 1 })]],
-    ["for another incarnation", () => [hello, message({ toIncarnation: incarnation + 1 })]],
+    ["stranger", () => [greet(), message({ from: 3 })]],
+    ["stranger", () => [greet(), message({ incarnation: 51 })]],
+    ["not a message", () => [greet(), message({ content: { ...candidacy, term: -1 } })]],
+    ["not a message", () => [greet(), message({ content: { ...candidacy, extra: 1 } })]],
+    ["not a message", () => [greet(), message({ content: null })]],
+    ["for another incarnation", () => [greet(), message({ toIncarnation: incarnation - 1 })]],
+    ["for another incarnation", () => [greet(), message({ toIncarnation: incarnation + 1 })]],
   ])("%s", async (reason, parts) => {
     const before = standing();
     const count = victim.counters.refused[reason as "garbage"] ?? 0;
@@ -123,15 +135,15 @@ describe("refused input changes nothing, and is counted by its reason", () => {
   test("an older incarnation is refused after a newer one, even over a separate connection", async () => {
     const before = standing();
     const socket = connect({ port, host: "127.0.0.1" });
-    socket.write(encoded({ ...hello, incarnation: 60 })!);
+    socket.write(greet(60));
     expect(await until(() => victim.connected.includes(1), 115_000)).toBe(true);
-    await attack(encoded({ ...hello, incarnation: 59 })!);
+    await attack(greet(59));
     expect(victim.counters.refused["an older incarnation connects"]).toBe(1);
     expect(victim.connected).toContain(1);
     socket.destroy();
     await until(() => !victim.connected.includes(1), 115_000);
     // The connection has ended, but the incarnation is still known.
-    await attack(Buffer.concat([encoded(hello)!, encoded(message({}))!]));
+    await attack(Buffer.concat([greet(), encoded(message({}))!]));
     expect(victim.counters.refused["from an older incarnation"]).toBe(1);
     expect(standing()).toEqual(before);
   });
@@ -148,9 +160,7 @@ describe("refused input changes nothing, and is counted by its reason", () => {
         type: fc.constantFrom("RequestVote", "AppendEntries", "Vote"),
         term: fc.oneof(fc.constant(-1), fc.double({ noInteger: true }), fc.string()),
       })
-      .map((content) =>
-        Buffer.concat([encoded({ ...hello, incarnation: 100 })!, encoded(message({ incarnation: 100, content }))!]),
-      );
+      .map((content) => Buffer.concat([greet(100), encoded(message({ incarnation: 100, content }))!]));
     await fc.assert(
       fc.asyncProperty(fc.oneof(noise, fc.json().map(framed), nearly), async (bytes) => {
         await attack(bytes);
@@ -163,7 +173,7 @@ describe("refused input changes nothing, and is counted by its reason", () => {
   test("and a valid message is still accepted after that", async () => {
     const { writes } = victim.counters;
     const socket = connect({ port, host: "127.0.0.1" });
-    socket.write(Buffer.concat([encoded({ ...hello, incarnation: 200 })!, encoded(message({ incarnation: 200 }))!]));
+    socket.write(Buffer.concat([greet(200), encoded(message({ incarnation: 200 }))!]));
     expect(await until(() => victim.counters.writes > writes, 115_000)).toBe(true);
     expect(victim.leadership.epoch).toBe(9);
     socket.destroy();
