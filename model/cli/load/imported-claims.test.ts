@@ -149,11 +149,20 @@ test("a copy keeps its verdicts if no answer depends on the text that it has rep
 
 test("a copy is warned of a switch that it has removed, but not of one that it has turned off", () => {
   const { model } = registry["token-ring"]!;
-  const copy = { ...model, protocol: { ...model.protocol } };
+  const { completeParameters: _, ...protocol } = model.protocol;
+  const copy = { ...model, protocol };
   const warn = (parameters: object): readonly string[] => listLostSwitches({ ...copy, parameters });
   expect(warn({ skip: true, regenerate: true })).toEqual([expect.stringContaining("“generations” of token-ring")]);
   expect(warn({ generations: false, skip: true, regenerate: true })).toEqual([]);
   expect(Object.values(registry).flatMap((builtIn) => listLostSwitches(builtIn.model))).toEqual([]);
+});
+
+test("a switch that is left out has its default, and gives a warning only if a claim is missing", () => {
+  const model = { ...registry["token-ring"]!.model, parameters: { skip: true, regenerate: true } };
+  expect(listLostSwitches(model)).toEqual([]);
+  expect(listLostSwitches({ ...model, claims: model.claims.slice(1) })).toEqual([
+    expect.stringContaining("“generations”"),
+  ]);
 });
 
 test("claims for any protocol do not make a model a copy", () => {

@@ -4,9 +4,11 @@
  *
  * The comparison runs at the first call of an imported claim. If no name has changed, the claims then run as usual.
  */
+
 import type { Claim } from "../../../spec/claim.ts";
 import { logClaims } from "../../../spec/claims/log/log-claims.ts";
 import type { Model } from "../../../spec/model.ts";
+import { fillParameters } from "../../../spec/parameters.ts";
 import { type BuiltIn, registry } from "../../catalogue/registry.ts";
 import type { Caller, Guard } from "../process/calls.ts";
 import { NameChanges } from "./name-changes.ts";
@@ -35,10 +37,13 @@ export function guardImportedClaims(model: Model): Guard | undefined {
  */
 export function listLostSwitches(model: Model): readonly string[] {
   const originals = listOriginals(model).map((original) => original.model);
-  // Our own reducer has a default for each switch that its parameters leave out.
-  if (originals.some(({ protocol }) => protocol === model.protocol)) return [];
+  const filled = Object(fillParameters(model.protocol, model.parameters ?? null));
+  const own = identifyParts(model.claims);
+  const hasAllClaims = originals.some(({ claims }) => [...identifyParts(claims)].every((part) => own.has(part)));
+  // A switch that is only left out has its default. That does no harm unless a claim is missing.
+  const isMissing = (name: string): boolean => !(name in Object(model.parameters)) && !(name in filled && hasAllClaims);
   const isLost = (name: string): boolean =>
-    !(name in Object(model.parameters)) && originals.every(({ parameters }) => (parameters as Fields)?.[name] === true);
+    isMissing(name) && originals.every(({ parameters }) => (parameters as Fields)?.[name] === true);
   return Object.keys(originals[0]?.parameters ?? {})
     .filter(isLost)
     .map(
