@@ -135,6 +135,36 @@ describe.each(["module", "commonjs"])("In a package of the type %s", (type) => {
     expect(await readNames(writeWith('export const kind: string = "plain";'))).toEqual(["plain", "plain"]);
   });
 
+  test("a file of another project is refused only if an alias of its own leads elsewhere", { tags }, async () => {
+    const writeWith = (target: string): string =>
+      writeProject({
+        ...manifest,
+        "lib/tsconfig.json": JSON.stringify({ compilerOptions: { baseUrl: ".", paths: { "@/*": ["./*"] } } }),
+        "lib/fields.ts": 'import "ts-pattern"; export { kind } from "@/kind";',
+        "lib/kind.ts": 'export const kind = "lib";',
+        "src/tsconfig.json": JSON.stringify({ compilerOptions: { paths: { "@/*": [target] } } }),
+        "src/kind.ts": 'export const kind = "app";',
+        "src/p.ts": sources["src/p.ts"].replace("./fields", "../lib/fields"),
+      });
+    const message = expect.stringContaining("imports @/kind, which is another file");
+    await expect(readNames(writeWith("./*"))).rejects.toMatchObject({ code: "file-tsconfig", message });
+    expect(await readNames(writeWith("../lib/*"))).toEqual(["lib", "lib"]);
+  });
+
+  test.each([
+    ["js", "built"],
+    ["ts", "source"],
+  ])("a .%s file that imports kind.js beside kind.ts gets the %s one", { tags }, async (extension, name) => {
+    const root = writeProject({
+      ...manifest,
+      "tsconfig.json": '{ "compilerOptions": { "allowJs": true } }',
+      "kind.js": 'export const kind = "built";',
+      "kind.ts": 'export const kind = "source";',
+      [`p.${extension}`]: `import { kind } from "./kind.js";\n${writeNamed("kind")}`,
+    });
+    expect((await loadModel(`p.${extension}`, root)).model.protocol.name).toBe(name);
+  });
+
   test("a project may lie in a hidden folder, and a class in one beside it is refused", { tags }, async () => {
     const files = { ...manifest, "tsconfig.json": writeConfig(), ".hidden/fields.ts": fields };
     const root = writeProject({
@@ -274,3 +304,16 @@ describe("A configuration without a target", () => {
     ]);
   });
 });
+
+test.each(["module.exports = protocol; module.exports.claims = claims;", "module.exports = { ...protocol, claims };"])(
+  "A CommonJS protocol keeps its claims with %s",
+  async (exported) => {
+    const protocol = writeNamed('"p"').replace("export default", "const protocol =");
+    const claims = 'const claims = [require("interregnum").atMostOneLeads()];';
+    const { model, unused } = await loadModel(
+      "p.cjs",
+      writeProject({ "p.cjs": [protocol, claims, exported].join("\n") }),
+    );
+    expect([model.claims.map(({ name }) => name), unused]).toEqual([["at most one leads"], []]);
+  },
+);

@@ -8,9 +8,12 @@ export const offeredImports: RegExp = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
 /** This file. Node reports it as the importer of this package, so code that explains errors must know it. */
 export const offeringFile: string = fileURLToPath(import.meta.url);
 
-const loader = Module as unknown as {
+interface Loader {
   _resolveFilename(request: string, parent: Module | null | undefined, ...rest: readonly unknown[]): string;
-};
+}
+
+/** The loader of Node for CommonJS. */
+export const loader: Loader = Module as unknown as Loader;
 
 const isOffered = { toImport: false, toRequire: false };
 
