@@ -88,6 +88,17 @@ describe("Agreed voters and a fixed list", () => {
     expect([fleet.leaders, fleet.mostWorks]).toEqual([[1], 1]);
   });
 
+  test("count other voters in the file as a change of the list", async () => {
+    const fleet = createFleet();
+    await fleet.found(three, 1);
+    const { epoch } = fleet.at(1).reign!;
+    await fleet.stop(...three);
+    await advance(20_000);
+    await fleet.start([1], [1], fixed);
+    await fleet.whenReady([1]);
+    expect(fleet.at(1).reign!.epoch).toBeGreaterThan(epoch + 40);
+  });
+
   test("read each other's files, and a fixed list then votes in no term that was forgotten", async () => {
     const fleet = createFleet();
     await fleet.found(three, 1);

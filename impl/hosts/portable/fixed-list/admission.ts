@@ -63,9 +63,13 @@ export class Admission {
   /** Whether the process has taken part with another list, another order or other voters. */
   hasChanged(kept: Kept | null): boolean {
     if (kept?.durable === undefined) return false;
-    if (kept.agreed !== undefined) return true;
     const differs = (own: unknown, ...stored: readonly unknown[]): boolean =>
       own !== undefined && stored.some((each) => each !== undefined && writeSorted(each) !== writeSorted(own));
+    if (kept.agreed !== undefined) {
+      // A fixed list can keep out of the terms that a process has forgotten only by a later epoch.
+      const { roster, forgotten } = kept.agreed.durable;
+      return forgotten > 0 || differs(this.voting.voters, roster?.voters);
+    }
     return (
       differs(this.lists.members, kept.members, ...(kept.former ?? [])) ||
       differs(this.lists.order, kept.order) ||

@@ -249,7 +249,7 @@ export class FixedList implements Membership {
     if (firstEpoch > stored) return firstEpoch;
     throw new HostError(
       "option",
-      `the list of processes, the voters or the option algorithm has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
+      `the list of processes or voters has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
     );
   }
 
