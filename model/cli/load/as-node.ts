@@ -1,19 +1,36 @@
-/** Lets a CommonJS file in JavaScript get the file that Node would give it. */
-import { existsSync } from "node:fs";
-import { loader } from "./own-package.ts";
-
 /**
- * Call this after a CommonJS loader of tsx was registered. For `require("./rule.js")`, tsx takes `rule.ts` if both exist.
- * That is right in TypeScript. In JavaScript, such as a build beside its sources, it is other code than the user runs.
+ * Lets a CommonJS file in JavaScript get the files that Node would give it.
+ *
+ * tsx resolves every import as TypeScript does: it follows `paths`, and takes `rule.ts` for `./rule.js`. In JavaScript, such
+ * as a build beside its sources, that is other code than the user runs. So Node is asked first, and tsx only for what
+ * Node cannot find.
  */
-export function preferJavaScript(): void {
+import { isAbsolute } from "node:path";
+import { type Loader, loader } from "./own-package.ts";
+
+type Resolve = Loader["_resolveFilename"];
+
+/** Node's own function. This module is loaded before any loader of tsx is registered. */
+const resolveInNode: Resolve = loader._resolveFilename.bind(loader);
+
+/** Call this after a CommonJS loader of tsx was registered. */
+export function askNodeFirst(): void {
   const resolve = loader._resolveFilename.bind(loader);
   loader._resolveFilename = (request, parent, ...rest) => {
-    const name = resolve(request, parent, ...rest);
-    const [, stem, kind, query = ""] = /^(.*\.)([cm]?)tsx?(\?.*)?$/.exec(name) ?? [];
     const isFromJavaScript = /\.[cm]?js(\?.*)?$/.test(parent?.filename ?? "");
-    if (stem === undefined || !isFromJavaScript || /\.[cm]?tsx?$/.test(request)) return name;
-    const script = `${stem}${kind}js`;
-    return existsSync(script) ? script + query : name;
+    const file = isFromJavaScript ? findInNode(request, parent, ...rest) : undefined;
+    if (file === undefined) return resolve(request, parent, ...rest);
+    // tsx compiles the files whose names have its query.
+    const [query = ""] = /\?.*$/.exec(resolve(file, parent, ...rest)) ?? [];
+    return file + query;
   };
+}
+
+function findInNode(...given: Parameters<Resolve>): string | undefined {
+  try {
+    const name = resolveInNode(...given);
+    return isAbsolute(name) ? name : undefined;
+  } catch {
+    return undefined;
+  }
 }

@@ -146,9 +146,38 @@ describe.each(["module", "commonjs"])("In a package of the type %s", (type) => {
         "src/kind.ts": 'export const kind = "app";',
         "src/p.ts": sources["src/p.ts"].replace("./fields", "../lib/fields"),
       });
-    const message = expect.stringContaining("imports @/kind, which is another file");
+    const message = expect.stringContaining("imports @/kind, which is");
     await expect(readNames(writeWith("./*"))).rejects.toMatchObject({ code: "file-tsconfig", message });
     expect(await readNames(writeWith("../lib/*"))).toEqual(["lib", "lib"]);
+  });
+
+  test("an alias of the protocol does not replace a package that another project imports", { tags }, async () => {
+    const root = writeProject({
+      ...manifest,
+      "node_modules/kind/index.js": 'exports.kind = "package";',
+      "lib/tsconfig.json": "{}",
+      "lib/fields.ts": 'export { kind } from "kind";',
+      "src/tsconfig.json": '{ "compilerOptions": { "baseUrl": "." } }',
+      "src/kind.ts": 'export const kind = "app";',
+      "src/p.ts": sources["src/p.ts"].replace("./fields", "../lib/fields"),
+    });
+    await expect(loadModel("src/p.ts", root)).rejects.toThrow("imports kind, which is");
+  });
+
+  test("a build gets the package that Node finds, or is refused", { tags }, async () => {
+    const root = writeProject({
+      ...manifest,
+      "tsconfig.json": JSON.stringify({ compilerOptions: { paths: { kind: ["./kind.ts"] } } }),
+      "node_modules/kind/index.js": 'exports.kind = "package";',
+      "kind.ts": 'export const kind = "source";',
+      "dist/p.js": `import { kind } from "kind";\n${writeNamed("kind")}`,
+    });
+    const load = async (): Promise<string> => (await loadModel("dist/p.js", root)).model.protocol.name;
+    if (type === "module") {
+      await expect(load()).rejects.toThrow("put an empty tsconfig.json into its folder");
+      writeFileSync(join(root, "dist/tsconfig.json"), "{}");
+    }
+    expect(await load()).toBe("package");
   });
 
   test.each([
@@ -305,15 +334,16 @@ describe("A configuration without a target", () => {
   });
 });
 
-test.each(["module.exports = protocol; module.exports.claims = claims;", "module.exports = { ...protocol, claims };"])(
-  "A CommonJS protocol keeps its claims with %s",
-  async (exported) => {
-    const protocol = writeNamed('"p"').replace("export default", "const protocol =");
-    const claims = 'const claims = [require("interregnum").atMostOneLeads()];';
-    const { model, unused } = await loadModel(
-      "p.cjs",
-      writeProject({ "p.cjs": [protocol, claims, exported].join("\n") }),
-    );
-    expect([model.claims.map(({ name }) => name), unused]).toEqual([["at most one leads"], []]);
-  },
-);
+test.each([
+  "module.exports = protocol; module.exports.claims = claims;",
+  "module.exports = { ...protocol, claims };",
+  'module.exports = Object.defineProperty(protocol, "claims", { value: claims });',
+])("A CommonJS protocol keeps its claims with %s", async (exported) => {
+  const protocol = writeNamed('"p"').replace("export default", "const protocol =");
+  const claims = 'const claims = [require("interregnum").atMostOneLeads()];';
+  const { model, unused } = await loadModel(
+    "p.cjs",
+    writeProject({ "p.cjs": [protocol, claims, exported].join("\n") }),
+  );
+  expect([model.claims.map(({ name }) => name), unused]).toEqual([["at most one leads"], []]);
+});

@@ -14,9 +14,10 @@ import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { optionalParts } from "../../checker/semantics/known-keys.ts";
 import { InputError } from "../../checker/util/errors.ts";
 import { reason } from "../input/read-bytes.ts";
-import { preferJavaScript } from "./as-node.ts";
+import { askNodeFirst } from "./as-node.ts";
 import { noteImport } from "./imported-files.ts";
 import { isCommonJs } from "./module-kind.ts";
 import { checkOwnConfigs } from "./own-config.ts";
@@ -47,7 +48,7 @@ export async function importFile(file: string, tsconfig: Tsconfig | undefined): 
   } finally {
     for (const name of Object.keys(cache)) if (!requiredBefore.has(name)) note(name);
   }
-  await checkOwnConfigs(sources, applied, tsconfig);
+  await checkOwnConfigs(sources, applied, tsconfig, isCommonJs(file));
   return exports;
 }
 
@@ -73,17 +74,19 @@ async function requireCommonJs(file: string, applied: Tsconfig): Promise<Exports
   offerToRequire();
   const { register } = await import("tsx/cjs/api");
   const loader = withConfig(applied, () => register({ namespace: randomUUID() }));
+  askNodeFirst();
   leaveOfferedToNode();
-  preferJavaScript();
   const exports: unknown = loader.require(file, import.meta.url);
   // With `module.exports = protocol`, the other parts of the model stand beside the functions of the protocol.
-  const parts = Object.entries(Object(exports)).filter(([name]) => !ofProtocol.includes(name));
-  return { ...Object.fromEntries(parts), default: exports };
+  const names = [...Object.keys(Object(exports)), "claims", ...optionalParts].filter(
+    (name) => !ofProtocol.includes(name),
+  );
+  return { ...Object.fromEntries(names.map((name) => [name, Object(exports)[name]])), default: exports };
 }
 
 /** The same options for every file. A module is strict code also as CommonJS, as in TypeScript. */
 function widen(tsconfig: Tsconfig | undefined, file: string): Tsconfig {
-  // Only with `allowJs` does tsx apply them to JavaScript. But it then prefers TypeScript there, too: see `as-node.ts`.
+  // Only with `allowJs` does tsx apply them to JavaScript. But it then resolves as in TypeScript there, too: see `as-node.ts`.
   const compilerOptions = { ...resolveOptions(tsconfig), alwaysStrict: true, allowJs: isCommonJs(file) };
   // `**` skips a folder whose name begins with a dot, and the project may lie in one.
   const include = listFoldersAbove(file).map((folder) => useSlashes(join(folder, "**/*")));

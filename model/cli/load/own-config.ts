@@ -7,28 +7,31 @@
  * other code than `lib` ships.
  */
 import { readFileSync } from "node:fs";
-import { dirname } from "node:path";
 import { InputError, said } from "../../checker/util/errors.ts";
+import { checkAliases } from "./aliases.ts";
 import { isOfUser } from "./imported-files.ts";
-import { findConfig, includes, resolveOptions, type Tsconfig } from "./tsconfig.ts";
+import { findConfig, includes, type Tsconfig } from "./tsconfig.ts";
 
 /**
  * @param applied - the configuration that tsx has got
  * @param main - the one of the protocol, from which that was made
+ * @param wasNodeAsked - see `checkAliases`
  * @throws InputError `file-tsconfig`
  */
 export async function checkOwnConfigs(
   sources: Iterable<string>,
   applied: Tsconfig,
   main: Tsconfig | undefined,
+  wasNodeAsked: boolean,
 ): Promise<void> {
   const known = new Map<string, Tsconfig>();
   for (const source of sources) {
-    const own = isOfUser(source) && /\.(?:[cm]?ts|tsx)$/.test(source) ? findConfig(source, known) : undefined;
-    if (own === undefined) continue;
+    if (!isOfUser(source) || !/\.(?:[cm]?[jt]s|tsx)$/.test(source)) continue;
+    const own = findConfig(source, known);
+    await checkAliases(source, own, main, wasNodeAsked);
+    if (own === undefined || source.endsWith("js")) continue;
     await checkFieldsAreDecided(source, own);
     await checkClasses(source, own, applied, main);
-    await checkImports(source, own, main);
   }
 }
 
@@ -52,56 +55,6 @@ async function checkClasses(
     "file-tsconfig",
     `${source} has other classes under its own ${own.path} than under ${other}, with which the protocol is compiled\n${remedy}, or import the compiled file.`,
   );
-}
-
-/** @throws InputError `file-tsconfig` if an alias of the file's own configuration leads elsewhere in the protocol's */
-async function checkImports(source: string, own: Tsconfig, main: Tsconfig | undefined): Promise<void> {
-  const [wanted, used] = [own, main].map(pickPathOptions) as [string, string];
-  if (wanted === used || wanted === pickPathOptions(undefined)) return;
-  const targets = await resolveImports(source, wanted);
-  const found = await resolveImports(source, used);
-  const alias = [...targets.keys()].find((name) => targets.get(name) !== found.get(name));
-  if (alias === undefined) return;
-  throw new InputError(
-    "file-tsconfig",
-    `${source} imports ${alias}, which is another file under its own ${own.path} than under the configuration of the protocol\nGive both projects the same paths, write a relative path, or import the compiled file.`,
-  );
-}
-
-function pickPathOptions(tsconfig: Tsconfig | undefined): string {
-  const { baseUrl, paths } = resolveOptions(tsconfig);
-  return JSON.stringify({ compilerOptions: { baseUrl, paths } });
-}
-
-/** The file for each import of a source that is no package. */
-async function resolveImports(source: string, tsconfigRaw: string): Promise<ReadonlyMap<string, string>> {
-  const { build } = await import("esbuild");
-  const targets = new Map<string, string>();
-  await build({
-    entryPoints: [source],
-    absWorkingDir: dirname(source),
-    bundle: true,
-    write: false,
-    format: "esm",
-    packages: "external",
-    tsconfigRaw,
-    logLevel: "silent",
-    plugins: [
-      {
-        name: "note imports",
-        setup(bundler) {
-          bundler.onResolve({ filter: /^[^.]/ }, async ({ path, kind, resolveDir, pluginData }) => {
-            if (kind === "entry-point" || pluginData === targets) return undefined;
-            const target = await bundler.resolve(path, { kind, resolveDir, pluginData: targets });
-            if (!target.external && target.errors.length === 0) targets.set(path, target.path);
-            return { external: true };
-          });
-          bundler.onResolve({ filter: /^\./ }, () => ({ external: true }));
-        },
-      },
-    ],
-  });
-  return targets;
 }
 
 /**

@@ -8,7 +8,7 @@ export const offeredImports: RegExp = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
 /** This file. Node reports it as the importer of this package, so code that explains errors must know it. */
 export const offeringFile: string = fileURLToPath(import.meta.url);
 
-interface Loader {
+export interface Loader {
   _resolveFilename(request: string, parent: Module | null | undefined, ...rest: readonly unknown[]): string;
 }
 
