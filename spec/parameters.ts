@@ -17,7 +17,10 @@ export function fillFromModel<V extends Vocabulary>(
   given: unknown,
 ): V["Parameters"] {
   const filled = fillParameters(protocol, given);
-  if (filled === given || !isPlainObject(given) || !isPlainObject(filled) || !isPlainObject(parameters)) return filled;
-  const leftOut = Object.keys(filled).filter((key) => given[key] === undefined && parameters[key] !== undefined);
-  return { ...filled, ...Object.fromEntries(leftOut.map((key) => [key, parameters[key]])) };
+  const hasDefaults = protocol.completeParameters !== undefined;
+  if (!hasDefaults || !isPlainObject(given) || !isPlainObject(filled) || !isPlainObject(parameters)) return filled;
+  // A protocol fills in nothing beside a misspelt parameter, so that its `init` can refuse it.
+  const isMisspelt = Object.keys(Object(fillParameters(protocol, null))).some((key) => filled[key] === undefined);
+  const leftOut = Object.entries(parameters).filter(([key, value]) => given[key] === undefined && value !== undefined);
+  return isMisspelt || leftOut.length === 0 ? filled : { ...filled, ...Object.fromEntries(leftOut) };
 }

@@ -6,6 +6,7 @@ import { changRobertsModel } from "../../algorithms/chang-roberts/model.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
 import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
 import { raftProductionModel } from "../../algorithms/raft-production/model.ts";
+import { recordLeaseModel } from "../../algorithms/record-lease/model.ts";
 import { tokenRingModel } from "../../algorithms/token-ring/model.ts";
 import { createMemoryCluster, type MemoryCluster } from "./index.ts";
 
@@ -188,4 +189,12 @@ test("A parameter that is left out has its value in the model, as with check --s
   cluster.advance(1);
   const { parameters } = JSON.parse(cluster.processes[0]!.logs[0]!.split("\n")[0]!);
   expect(parameters).toEqual({ ...raftProductionModel.parameters, transfer: false, leaderLease: true });
+});
+
+test("So has a parameter without a default", () => {
+  const algorithm = { ...recordLeaseModel, parameters: { versions: 9, disconnects: true } };
+  const cluster = createMemoryCluster({ algorithm, size: 2, parameters: { versions: 5 } });
+  cluster.advance(1);
+  const { parameters } = JSON.parse(cluster.processes[0]!.logs[0]!.split("\n")[0]!);
+  expect(parameters).toEqual({ versions: 5, disconnects: true });
 });
