@@ -163,11 +163,14 @@ describe("With a fixed list", () => {
     expect(fleet.errors).toContainEqual(expect.stringContaining("process 2 was started with other parameters"));
   });
 
-  test("a switch that is left out has its default, and is named in the terms", async () => {
+  test.for([
+    ["token-ring", { skip: true }],
+    ["paxos", { backOff: true }],
+  ] as const)("processes of %s elect together, whichever defaults they write out", async ([name, parameters]) => {
     const fleet = createFleet();
-    await fleet.start([1], three, { ...pick("token-ring"), parameters: {} });
-    await fleet.start([2], three, { ...pick("token-ring"), parameters: { skip: true } });
-    await fleet.start([3], three, pick("token-ring"));
+    await fleet.start([1], three, { ...pick(name), parameters: {} });
+    await fleet.start([2], three, { ...pick(name), parameters });
+    await fleet.start([3], three, pick(name));
     await fleet.whenReady(three);
     expect([fleet.leaders.length, fleet.errors, fleet.warnings]).toEqual([1, [], []]);
   });

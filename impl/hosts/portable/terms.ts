@@ -8,8 +8,10 @@ import { type Introduction, isIntroduction } from "../voters/introduction.ts";
 export interface Terms {
   /** All processes, in ascending order. */
   readonly members: readonly ProcessId[];
-  /** The parameters of the algorithm. */
+  /** The parameters of the algorithm, without most defaults: see `stateParameters`. */
   readonly parameters: unknown;
+  /** With a fixed list, the parameters with all defaults. If both ends send these, only these are compared. */
+  readonly allParameters?: unknown;
   /** The latest epoch that the sender knows; `null` if its algorithm has none. */
   readonly epoch: number | null;
   /** How often the sender sends a sign of life, in milliseconds: at least 1. */
@@ -30,13 +32,24 @@ export interface Terms {
 export type MembershipTerms = Omit<Terms, "beatMs" | "tickMs">;
 
 /** The values that must be the same in all processes. */
-type Setup = Pick<Terms, "members" | "parameters" | "order">;
+type Setup = Pick<Terms, "members" | "parameters" | "allParameters" | "order">;
 
 /** Parses terms from the content of their frame; `null` if they are invalid. */
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
   const given = content as Partial<Record<keyof Terms, unknown>>;
-  const { members, parameters = null, epoch, beatMs, tickMs, order, highestEpoch, token, introduction } = given;
+  const {
+    members,
+    parameters = null,
+    allParameters,
+    epoch,
+    beatMs,
+    tickMs,
+    order,
+    highestEpoch,
+    token,
+    introduction,
+  } = given;
   if (introduction !== undefined && !isIntroduction(introduction)) return null;
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
   const isTick = typeof tickMs === "number" && tickMs > 0;
@@ -44,6 +57,7 @@ export function termsOf(content: unknown): Terms | null {
   return {
     members,
     parameters,
+    ...(allParameters === undefined ? {} : { allParameters }),
     epoch: epoch as number | null,
     beatMs: beatMs as number,
     tickMs,
@@ -60,7 +74,9 @@ function isList(value: unknown): value is readonly ProcessId[] {
 
 /** The difference between the terms of two processes; `null` if they agree. */
 export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | "other order" | null {
-  if (writeSorted(ours.parameters) !== writeSorted(theirs.parameters)) return "other parameters";
+  const compared =
+    ours.allParameters === undefined || theirs.allParameters === undefined ? "parameters" : "allParameters";
+  if (writeSorted(ours[compared]) !== writeSorted(theirs[compared])) return "other parameters";
   if (writeSorted(ours.members) !== writeSorted(theirs.members)) return "other members";
   if (ours.order === undefined || theirs.order === undefined) return null;
   return isSameOrder(ours.order, theirs.order) ? null : "other order";

@@ -38,7 +38,7 @@ export class Admission {
   /** Whose votes count. */
   readonly voting: Voting;
   /** The parameters, as the terms have them. */
-  readonly parameters: unknown;
+  readonly parameters: Pick<Terms, "parameters" | "allParameters">;
   /** Whether this boot needs a majority for its order, and the process has taken part with another list or order. */
   isReordering = false;
   readonly #self: ProcessId;
@@ -50,7 +50,7 @@ export class Admission {
     const members = [...ids].sort((a, b) => a - b);
     this.lists = { members, ...(dependsOnOrder(requirements, ids) ? { order: ids } : {}) };
     this.voting = findVoting(requirements, members, options.parameters);
-    this.parameters = statedParameters;
+    this.parameters = { parameters: statedParameters, allParameters: options.parameters };
     this.#self = id;
     this.#names = names;
   }
@@ -92,7 +92,7 @@ export class Admission {
 
   /** Checks the terms of another process. */
   judge(incarnation: number, other: Other, theirs: Terms): Judgement {
-    const ours = { ...this.lists, parameters: this.parameters };
+    const ours = { ...this.lists, ...this.parameters };
     const refusal = difference(ours, theirs);
     if (refusal === null) {
       this.#agreement?.hear(other.id, true);

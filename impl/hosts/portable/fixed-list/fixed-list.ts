@@ -88,7 +88,7 @@ export class FixedList implements Membership {
 
   describeTerms(): MembershipTerms {
     const { lists, parameters } = this.#admission;
-    return { ...lists, parameters, epoch: this.#epoch, ...this.#highest };
+    return { ...lists, ...parameters, epoch: this.#epoch, ...this.#highest };
   }
 
   judge(other: Other, terms: Terms): ConnectionRefusal | null {
