@@ -316,7 +316,10 @@ describe.each<[string, Files]>([
 });
 
 describe("A configuration without a target", () => {
-  const writeOptions = (compilerOptions: object): Files => ({ "tsconfig.json": JSON.stringify({ compilerOptions }) });
+  const writeOptions = (compilerOptions: object, version = "5.9.3"): Files => ({
+    "tsconfig.json": JSON.stringify({ compilerOptions }),
+    "node_modules/typescript/package.json": JSON.stringify({ version }),
+  });
 
   test("is refused for a class with fields, which compilers treat differently", async () => {
     const root = writeProject({ ...sources, ...writeOptions({ strict: true }) });
@@ -324,9 +327,19 @@ describe("A configuration without a target", () => {
     await expect(loadModel("src/p.ts", root)).rejects.toMatchObject({ code: "file-tsconfig", message });
   });
 
+  test("defines the fields with TypeScript 6, and without TypeScript", async () => {
+    const later = writeProject({ ...sources, ...writeOptions({}, "6.0.3") });
+    const none = writeProject({ ...sources, "tsconfig.json": "{}" });
+    expect([...(await readNames(later)), ...(await readNames(none))]).toEqual(Array(4).fill("defined"));
+  });
+
   test("serves if its module implies a target, or if no class has fields", async () => {
     const implied = writeProject({ ...sources, ...writeOptions({ module: "NodeNext" }) });
-    const plain = writeProject({ "src/p.ts": writeNamed('"plain"'), "tsconfig.json": "// Nothing yet.\n" });
+    const plain = writeProject({
+      "src/p.ts": writeNamed('"plain"'),
+      ...writeOptions({}),
+      "tsconfig.json": "// Nothing yet.\n",
+    });
     expect([await readNames(implied), await readNames(plain)]).toEqual([
       ["defined", "defined"],
       ["plain", "plain"],

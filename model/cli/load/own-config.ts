@@ -7,6 +7,7 @@
  * other code than `lib` ships.
  */
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { InputError, said } from "../../checker/util/errors.ts";
 import { checkAliases } from "./aliases.ts";
 import { isOfUser } from "./imported-files.ts";
@@ -59,20 +60,29 @@ async function checkClasses(
 
 /**
  * Without a `target`, TypeScript 5 assigns the fields of a class, while TypeScript 6 and bundlers define them. A `module`
- * for Node implies a target at which all define them.
+ * for Node implies a target at which all define them. So only a project with TypeScript 5 or earlier has two answers.
  *
  * @throws InputError `file-tsconfig` if the code of a file depends on that
  */
 async function checkFieldsAreDecided(source: string, own: Tsconfig): Promise<void> {
   const { target, useDefineForClassFields, experimentalDecorators, module } = own.config.compilerOptions ?? {};
   if (target || typeof useDefineForClassFields === "boolean" || /^node/i.test(module ?? "")) return;
+  if (!hasOldTypeScript(source)) return;
   const compileWith = (defines: boolean): Promise<string> =>
     compile(source, JSON.stringify({ compilerOptions: { experimentalDecorators, useDefineForClassFields: defines } }));
   if ((await compileWith(true)) === (await compileWith(false))) return;
   throw new InputError(
     "file-tsconfig",
-    `${source} has a class with fields, and ${own.path} does not say how these are compiled\nCompilers differ in that. Set target or useDefineForClassFields there.`,
+    `${source} has a class with fields, and ${own.path} does not say how these are compiled\nYour version of TypeScript and bundlers differ in that. Set target or useDefineForClassFields there.`,
   );
+}
+
+function hasOldTypeScript(source: string): boolean {
+  try {
+    return Number.parseInt(createRequire(source)("typescript/package.json").version, 10) <= 5;
+  } catch {
+    return false;
+  }
 }
 
 /** The options that decide what a class does, as the text of a configuration. */
