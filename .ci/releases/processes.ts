@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import type * as Host from "../../impl/hosts/node/index.ts";
 import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
@@ -90,17 +91,22 @@ test(`Paxos with only a part of its parameters is upgraded from version ${releas
   );
 });
 
-test(`A token ring whose switches were off in version ${release} stays out until all are upgraded`, async (context) => {
-  const cluster = await createCluster(context, "token-ring", { tickMs: 100, parameters: {}, onWarning() {} });
+test(`A token ring whose \`skip\` was off in version ${release} stays out until all are upgraded`, async (context) => {
+  const parameters = { generations: true, regenerate: true };
+  const cluster = await createCluster(context, "token-ring", { tickMs: 100, parameters, onWarning() {} });
   for (const id of [1, 2, 3]) await cluster.start(id, release);
   await cluster.agree();
   const [leader] = cluster.findLeaders();
   for (const id of [1, 2, 3].filter((other) => other !== leader)) {
     const upgraded = await cluster.start(id, "today");
-    await waitUntil("it has refused the others twice", () => (upgraded.counters.refused["other parameters"] ?? 0) >= 2);
+    const refusal = `process ${id} was started with other parameters`;
+    await waitUntil("it says why it stays out", () =>
+      cluster.errors.some(({ message }) => message.startsWith(refusal)),
+    );
+    // Alone, it would lead within this time.
+    await sleep(4_000);
     assert.deepEqual([upgraded.reign, upgraded.counters.received], [null, 0]);
   }
-  assert.ok(cluster.errors.some(({ code }) => code === "parameters"));
   await cluster.start(leader!, "today");
   await cluster.agree();
   assert.equal(Math.max(...cluster.counts), 1);
