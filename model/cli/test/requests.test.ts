@@ -122,13 +122,14 @@ describe("a request that gives too many states for any search", { tags: "long" }
     expect(readFileSync(join(directory, "pages/notes.md"), "utf8")).toContain("Checked within bounds in 1 scenario");
   });
 
-  test("passes a table that has these cells without ≤", async () => {
+  test("is undecided against a table that has these cells without ≤, and advises --update", async () => {
     const options = [save("notes", source), ...calm, "--expect", "notes.json"];
     await run("matrix", ...options, "--update");
     editTable("notes.json", (cell) => ({ ...cell, answer: String(cell["answer"]).replace(/(one|holds) ≤/, "$1") }));
     const { status, out } = await run("matrix", ...options);
-    expect(status).toBe(0);
+    expect(status).toBe(3);
     expect(out).toContain("was one, is now one ≤");
+    expect(out).toContain("--update");
   });
 });
 
@@ -160,7 +161,7 @@ describe("a leader that never stays after a request", { tags: "long" }, () => {
   });
 
   test.each([
-    ["holds", {}, 0],
+    ["holds", {}, 1],
     ["holds", { requests: 1 }, 1],
     ["holds ≤", {}, 1],
   ])("is compared with a table that says %s with %j", async (answer, faults, status) => {
