@@ -3,6 +3,8 @@ import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
 import { abortWith, type Controller, makeAbortError } from "./abort.ts";
 import { isPromise } from "./duty.ts";
+import { HostError } from "./error.ts";
+import { describeUnknown } from "./known-options.ts";
 import type { ElectionEvents, LossReason, Reign } from "./participant.ts";
 
 type Listener<T> = (event: T) => void;
@@ -47,6 +49,7 @@ export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     name: Name,
     listener: Listener<ElectionEvents<Signal, Own>[Name]>,
   ): () => void {
+    this.#checkListener(name, listener);
     this.#listeners[name].add(listener);
     const standing = { leader: this.#reign, follower: this.#following, lost: null }[name];
     if (standing !== null) this.#guarded(() => listener(standing as unknown as ElectionEvents<Signal, Own>[Name]));
@@ -104,6 +107,16 @@ export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   /** This process takes part again after `stopWaiting`. */
   reopen(): void {
     this.#isClosed = false;
+  }
+
+  #checkListener(name: string, listener: unknown): void {
+    const fail = (what: string): HostError => new HostError("option", `on: ${what}`);
+    const names = Object.keys(this.#listeners);
+    if (!names.includes(name)) {
+      const hint = name === "error" ? " Errors go to the option onError." : "";
+      throw fail(`${describeUnknown("event", String(name), names)}${hint}`);
+    }
+    if (typeof listener !== "function") throw fail("the listener is no function\nGive it as the second argument.");
   }
 
   #settle(reign: Own | null): void {

@@ -26,10 +26,8 @@ const kinds: Readonly<Record<string, Kind>> = {
   store: "object",
 };
 
-function read(given: object): { readonly options: object; readonly warnings: readonly string[] } {
-  const warnings: string[] = [];
-  vi.spyOn(console, "warn").mockImplementation((message: string) => warnings.push(message));
-  return { options: readOptions(given, kinds, { name: "create", fail: (message) => new Error(message) }), warnings };
+function read(given: object): object {
+  return readOptions(given, kinds, { name: "create", fail: (message) => new Error(message) });
 }
 
 test.each([
@@ -46,23 +44,19 @@ test.each([
   [{ locks: null }, { locks: false }],
   [Object.create({ tickMs: 5 }), { tickMs: 5 }],
 ])("%j is read as %j", (given, options) => {
-  expect(read(given)).toStrictEqual({ options, warnings: [] });
+  expect(read(given)).toStrictEqual(options);
 });
 
-test.each([true, 1, "true", "Yes", "y", " on ", "enabled", "1"])(
-  "%j turns on an option that gives up safety",
-  (insecure) => {
-    expect(read({ insecure })).toStrictEqual({ options: { insecure: true }, warnings: [] });
-  },
-);
-
-test.each([false, null, 0, "", "false", "no", "off", "0"])("%j leaves such an option off", (insecure) => {
-  expect(read({ insecure })).toStrictEqual({ options: { insecure: false }, warnings: [] });
+test.each([true, 1, 3, "true", "Yes", "y", " on ", "enabled", "1"])("%j turns a boolean on", (insecure) => {
+  expect(read({ insecure })).toStrictEqual({ insecure: true });
 });
 
-test.each(["undefined", "null", "disabled", "n", '"false"', -1, {}])("%j leaves it off, with a warning", (insecure) => {
-  const warnings = [expect.stringContaining("ignores the option insecure")];
-  expect(read({ insecure })).toStrictEqual({ options: { insecure: false }, warnings });
+test.each([false, null, 0, "", "false", "no", "n", "off", "disabled", "0"])("%j turns it off", (insecure) => {
+  expect(read({ insecure })).toStrictEqual({ insecure: false });
+});
+
+test.each(["undefined", "null", "never", '"false"', -1, Number.NaN, {}, () => false])("%o is neither", (insecure) => {
+  expect(() => read({ insecure })).toThrow("Give true or false.");
 });
 
 test("An unknown word for insecure allows no connection without TLS", async () => {
@@ -70,9 +64,8 @@ test("An unknown word for insecure allows no connection without TLS", async () =
     processes: { a: "127.0.0.1:7000" },
     listen: "0.0.0.0:7000",
     insecure: "undefined" as never,
-    onWarning() {},
   };
-  const refusal = { code: "insecure" };
+  const refusal = { code: "option" };
   await expect(createElector({ ...options, id: "a", dataDir: "unused" })).rejects.toMatchObject(refusal);
 });
 
@@ -81,71 +74,46 @@ test.each([
   [{ tickMs: "50ms" }, 'tickMs is "50ms"'],
   [{ tickMs: 50n }, "tickMs is 50"],
   [{ name: ["a"] }, "name is a list\nGive a string."],
-  [{ store: "redis" }, "Give an object."],
+  [{ store: "redis" }, "store is a text\nGive an object."],
+  [{ log: "info" }, "log is a text\nGive a function."],
+  [{ tickMS: 5 }, "create: there is no option tickMS\nDid you mean tickMs?"],
+  [{ tickMS: undefined }, "there is no option tickMS"],
+  [{ port: 80 }, "there is no option port\nThe options are tickMs, name, locks, insecure, log, store."],
   [undefined, "there are no options"],
 ])("%o is refused", (given, message) => {
   expect(() => read(given as object)).toThrow(message);
 });
 
-test("What is ignored is named once, without its value", () => {
-  const given = { tickMS: 5, password: "secret", log: "info" };
-  expect(read(given)).toStrictEqual({
-    options: {},
-    warnings: [
-      "interregnum: create ignores the unknown options tickMS, password. Did you mean tickMs?",
-      "interregnum: create ignores the option log, which is no function.",
-    ],
-  });
-  expect(read(given).warnings).toEqual([]);
+test("An adapter refuses a misspelt place", () => {
+  expect(() => postgres({ query: vi.fn() }, { tabel: "leaders" } as object)).toThrow("Did you mean table?");
 });
 
-test("onWarning gets it instead, each time, and may throw", async () => {
-  const onWarning = vi.fn(() => Promise.reject(new Error("no log")));
-  expect([read({ tickMS: 6, onWarning }).warnings, read({ tickMS: 6, onWarning }).warnings]).toEqual([[], []]);
-  expect(onWarning.mock.calls).toMatchObject([[{ code: "option", isFatal: false }], [{ code: "option" }]]);
-  await vi.waitFor(() =>
-    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("onWarning throws Error: no log")),
-  );
-});
-
-test("An adapter warns of a misspelt place, which version 0.1.0-6bd1388 ignored", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  postgres({ query: vi.fn() }, { tabel: "leaders" } as object);
-  postgres({ query: vi.fn() }, { place: "leaders" } as object);
-  expect(warn.mock.calls).toEqual([
-    ["interregnum: postgres ignores the unknown option tabel. Did you mean table?"],
-    [
-      "interregnum: postgres ignores the unknown option place. The options are table, create, timeoutMs, allowTwoLeadersOnDisconnect, ownConnection.",
-    ],
-  ]);
-});
-
-describe("Every host accepts a whole configuration, and warns about the other keys", () => {
-  const loose = { httpPort: 8080, onError: null, tickMs: "50" } as object;
+describe("Every host reads values from the environment, and refuses an unknown option", () => {
   const processes = async (): Promise<Record<number, string>> => ({ 1: `127.0.0.1:${(await freePorts(1))[0]}` });
   const hosts = {
-    createElector: async () => {
+    createElector: async (loose: object) => {
       const dataDir = mkdtempSync(join(tmpdir(), "interregnum-options-"));
-      const more = { log: "info", credentials: null, ...loose } as object;
+      const more = { credentials: null, ...loose } as object;
       const elector = await createElector({ id: 1, processes: await processes(), dataDir, ...more });
       await elector.whenLeader();
       await elector.close();
     },
-    createObserver: async () => (await createObserver({ processes: await processes(), ...loose })).close(),
-    createStoreElector: async () => {
+    createObserver: async (loose: object) => (await createObserver({ processes: await processes(), ...loose })).close(),
+    createStoreElector: async (loose: object) => {
       const elector = await createStoreElector({ store: new Memory(), name: "a", ...loose });
       await elector.whenLeader();
       await elector.close();
     },
-    createStoreObserver: async () => (await createStoreObserver({ store: new Memory(), name: "a", ...loose })).close(),
-    createTabElector: async () => {
+    createStoreObserver: async (loose: object) =>
+      (await createStoreObserver({ store: new Memory(), name: "a", ...loose })).close(),
+    createTabElector: async (loose: object) => {
       for (const [name, value] of Object.entries(pageWith(new Map()))) vi.stubGlobal(name, value);
       vi.stubGlobal("reportError", console.error);
       const elector = createTabElector({ name: "a", locks: false, ...loose });
       await elector.whenLeader();
       await elector.close();
     },
-    createMemoryCluster: async () => {
+    createMemoryCluster: async (loose: object) => {
       const cluster = createMemoryCluster({
         algorithm: raftModel,
         size: 3,
@@ -156,8 +124,9 @@ describe("Every host accepts a whole configuration, and warns about the other ke
     },
   };
   test.each(Object.entries(hosts))("%s", { tags: ["long", "gate"] }, async (name, run) => {
-    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-    await run();
-    expect(warn).toHaveBeenCalledWith(expect.stringMatching(`${name} ignores the unknown options? httpPort`));
+    const hasTick = name !== "createMemoryCluster" && name !== "createObserver";
+    const loose = { onError: null, ...(hasTick ? { tickMs: "50" } : {}) };
+    await run(loose);
+    await expect(run({ ...loose, httpPort: 8080 })).rejects.toThrow(`${name}: there is no option httpPort`);
   });
 });

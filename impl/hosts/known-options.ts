@@ -1,18 +1,13 @@
 /**
- * Reads the options of a host. Programs take options from the environment, or pass their whole
- * configuration, so this accepts all that has a clear meaning. It warns about what it ignores:
- * otherwise a typo such as `tickMS` would go unnoticed.
+ * Reads the options of a host. Programs take options from the environment, so this accepts all that has a clear
+ * meaning. It refuses the rest: to ignore a typo such as `catchup` would silently change what the program does.
  */
 import { findMeant } from "../../spec/spelling.ts";
 import { HostError } from "./error.ts";
 import { type WarningOptions, warn } from "./warnings.ts";
 
-/**
- * The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. A `risk` is a boolean that gives
- * up safety, so only a value that clearly means yes turns it on. A `switch` is a boolean that refuses a function or a
- * promise, which would count as `true` whatever it gives.
- */
-export type Kind = "string" | "number" | "boolean" | "risk" | "switch" | "function" | "object" | "unknown";
+/** The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. */
+export type Kind = "string" | "number" | "boolean" | "risk" | "function" | "object" | "unknown";
 
 /** The function whose options are read. */
 export interface Caller {
@@ -21,16 +16,19 @@ export interface Caller {
   fail(message: string): Error;
 }
 
+/** A longer text is no mistyped number or boolean, and may be a secret in the wrong place. */
+const mostShown = 12;
+
 /** Warns that a function ignores something. */
 export function warnOfIgnored(name: string, { onWarning }: WarningOptions, what: string): void {
   warn(onWarning, new HostError("option", `${name} ignores ${what}`));
 }
 
 /**
- * Returns the known options, each converted to its type. An option that is `undefined` or `null` is
- * left out. Options may also be inherited, as the getters of a class are.
+ * Returns the options, each converted to its type. An option that is `undefined` or `null` is left out, except that
+ * `null` turns a boolean off. Options may also be inherited, as the getters of a class are.
  *
- * @throws the error of `caller` if a value cannot be converted
+ * @throws the error of `caller` if an option is unknown, or if its value cannot be converted
  */
 export function readOptions<Options extends object>(
   given: Options,
@@ -38,24 +36,19 @@ export function readOptions<Options extends object>(
   caller: Caller,
 ): Options {
   const fail = (what: string): Error => caller.fail(`${caller.name}: ${what}`);
-  const ignore = (what: string): void => warnOfIgnored(caller.name, given, what);
   if (Object(given) !== given) throw fail("there are no options\nGive an object.");
   const names = Object.keys(known);
-  const unknown = Object.keys(given).filter((name) => !names.includes(name));
-  if (unknown.length > 0) ignore(describeUnknown(unknown, names));
+  const unknown = Object.keys(given).find((name) => !names.includes(name));
+  if (unknown !== undefined) throw fail(describeUnknown("option", unknown, names));
 
   const options: Record<string, unknown> = {};
   for (const [name, kind] of Object.entries(known)) {
     const value = (given as Readonly<Record<string, unknown>>)[name];
     const converted = convert(value, kind);
-    if (kind === "risk" && converted === false && convert(value, "boolean"))
-      ignore(`the option ${name}, which is ${shown(value)}. To turn it on, give true.`);
+    // `onError: isVerbose && print` gives `false`.
+    const isLeftOut = value === undefined || value === null || (value === false && kind === "function");
     if (converted !== undefined) options[name] = converted;
-    else if (value === undefined || value === null || (value === false && kind === "function")) continue;
-    // A configuration may have a key of its own with this name, such as `log: "info"`.
-    else if (kind === "function") ignore(`the option ${name}, which is no function.`);
-    else if (kind === "switch") throw fail(describeWrongSwitch(name, value));
-    else throw fail(`${name} is ${shown(value)}\nGive ${kind === "object" ? "an" : "a"} ${kind}.`);
+    else if (!isLeftOut) throw fail(describeWrongValue(name, value, kind));
   }
   return options as Options;
 }
@@ -66,25 +59,21 @@ export function readOptions<Options extends object>(
  * @throws HostError `option`
  */
 export function readSwitch(name: string, value: unknown): boolean {
-  const converted = convert(value, "switch");
-  if (typeof converted !== "boolean") throw new HostError("option", describeWrongSwitch(name, value));
+  const converted = toBoolean(value);
+  if (converted === undefined) throw new HostError("option", describeWrongValue(name, value, "boolean"));
   return converted;
 }
 
-function describeWrongSwitch(name: string, value: unknown): string {
-  return `${name} is ${shown(value)}\nGive true or false.`;
+/** Says that a name is unknown, and which one was probably meant. */
+export function describeUnknown(what: "option" | "event", name: string, known: readonly string[]): string {
+  const meant = findMeant(name, known);
+  const remedy = meant === undefined ? `The ${what}s are ${known.join(", ")}.` : `Did you mean ${meant}?`;
+  return `there is no ${what} ${name}\n${remedy}`;
 }
 
 /** A value as the given type; `undefined` if it has no such meaning. */
 function convert(value: unknown, kind: Kind): unknown {
-  if (value === undefined) return undefined;
-  if (kind === "switch") return Object(value) === value ? undefined : convert(value, "boolean");
-  if (kind === "risk")
-    return typeof value === "string"
-      ? /^(true|t|yes|y|on|enabled?|1)$/i.test(value.trim())
-      : value === true || value === 1;
-  if (kind === "boolean")
-    return typeof value === "string" ? !/^(false|no|off|0|)$/i.test(value.trim()) : Boolean(value);
+  if (kind === "boolean" || kind === "risk") return toBoolean(value);
   if (value === null) return undefined;
   if (kind === "unknown" || typeof value === kind) return value;
   if (kind === "object" && typeof value === "function") return value;
@@ -93,15 +82,26 @@ function convert(value: unknown, kind: Kind): unknown {
   return kind === "number" && isNumeral ? Number(value) : undefined;
 }
 
-/** Names unknown options, but not their values: these may be secrets. */
-function describeUnknown(unknown: readonly string[], known: readonly string[]): string {
-  const meant = [...new Set(unknown.flatMap((name) => findMeant(name, known) ?? []))];
-  const instead = meant.length === 0 ? `The options are ${known.join(", ")}.` : `Did you mean ${meant.join(", ")}?`;
-  return `the unknown option${unknown.length === 1 ? "" : "s"} ${unknown.join(", ")}. ${instead}`;
+/** A promise, a function, an unknown word and the -1 of `indexOf` are all truthy, but none of them means yes. */
+function toBoolean(value: unknown): boolean | undefined {
+  if (typeof value === "boolean") return value;
+  if (value === null) return false;
+  if (typeof value === "number") return value >= 0 ? value > 0 : undefined;
+  if (typeof value !== "string") return undefined;
+  if (/^(true|t|yes|y|on|enabled?|1)$/i.test(value.trim())) return true;
+  return /^(false|f|no|n|off|disabled?|0|)$/i.test(value.trim()) ? false : undefined;
 }
 
-function shown(value: unknown): string {
-  if (typeof value === "object" || typeof value === "function")
-    return Array.isArray(value) ? "a list" : `of type ${typeof value}`;
-  return typeof value === "string" ? JSON.stringify(value) : String(value);
+function describeWrongValue(name: string, value: unknown, kind: Kind): string {
+  if (kind === "boolean" || kind === "risk") return `${name} is ${show(value)}\nGive true or false.`;
+  if (kind === "number") return `${name} is ${show(value)}\nGive a number.`;
+  // A text in place of an object is often a secret: a URL with a password, a key or a token.
+  const shown = typeof value === "string" ? "a text" : show(value);
+  return `${name} is ${shown}\nGive ${kind === "object" ? "an" : "a"} ${kind}.`;
+}
+
+function show(value: unknown): string {
+  if (typeof value === "string") return value.length <= mostShown ? JSON.stringify(value) : "a long text";
+  if (Array.isArray(value)) return "a list";
+  return Object(value) === value ? `of type ${typeof value}` : String(value);
 }

@@ -69,6 +69,8 @@ export interface Participant<Signal> {
    * @remarks
    * If this process already leads, a new listener of `leader` is called at once, before `on`
    * returns. So is a new listener of `follower` if another process already leads.
+   *
+   * @throws HostError `option` if there is no such event
    */
   on<Name extends keyof ElectionEvents<Signal>>(
     name: Name,

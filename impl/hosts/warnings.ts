@@ -7,8 +7,7 @@ declare const console: { warn(message: string): void } | undefined;
 /** The option of all hosts. */
 export interface WarningOptions {
   /**
-   * Gets each warning, such as a risky setting of a server, an ignored option, or something that the algorithm cannot
-   * do. The election goes on.
+   * Gets each warning, such as a slow store, or something that the algorithm cannot do. The election goes on.
    * @defaultValue prints each text once
    */
   readonly onWarning?: (warning: HostError) => void;

@@ -68,7 +68,7 @@ const kinds: Readonly<Record<keyof MemoryOptions<Vocabulary>, Kind>> = {
   name: "string",
   firstEpoch: "number",
   graceTicks: "number",
-  mayLead: "switch",
+  mayLead: "boolean",
   onError: "function",
   onWarning: "function",
 };

@@ -5,7 +5,7 @@ import { describeCaller, HostError } from "../portable/error.ts";
 import type { Store } from "./store.ts";
 
 /**
- * Returns the options of an adapter. An unknown option gets a warning, as in all hosts.
+ * Returns the options of an adapter.
  *
  * @throws HostError `option`
  */

@@ -1,6 +1,6 @@
 /** The check of adapters finds each mistake, and the adapters of the kit refuse what they cannot use. */
 import { inspect } from "node:util";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { describeFailure } from "./adapter.ts";
 import { checkStore, etcd, postgres, redis, type Store, type StoredRecord, sqlite, zookeeper } from "./index.ts";
 
@@ -68,13 +68,6 @@ test.each<[() => unknown, string]>([
   [() => zookeeper({ addresses: "127.0.0.1:2181", path: "a/" }), 'path is "a/"'],
 ])("A wrong argument is refused at once: %#", (make, message) => {
   expect(make).toThrow(expect.objectContaining({ code: "option", message: expect.stringContaining(message) }));
-});
-
-test("A whole configuration is accepted, with a warning", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  postgres(pool, { schema: "app", port: 1, tables: [], label: "a" } as never);
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("postgres ignores the unknown options schema"));
-  warn.mockRestore();
 });
 
 test("An error is short, keeps its code in its cause, and shows no password", () => {

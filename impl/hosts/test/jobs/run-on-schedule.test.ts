@@ -343,14 +343,8 @@ test.each([
   [{ retries: 3, retryDelayMs: Number.NaN }, "retryDelayMs is NaN"],
   [{ retries: 3, retryDelayMs: "15s" }, 'retryDelayMs is "15s"'],
   [{ maxRunMs: 0 }, "runOnSchedule: maxRunMs is 0"],
+  [{ catchup: "all" }, "there is no option catchup\nDid you mean catchUp?"],
 ])("%j is refused at the call", async (options, words) => {
   const call = runOnSchedule({ ...service.job, ...options } as ScheduledJob, () => {});
   await expect(call).rejects.toMatchObject({ code: "option", message: expect.stringContaining(words) });
-});
-
-test("A schedule with takeOver: false runs, and warns of that option", async () => {
-  service.start({ takeOver: false } as Partial<ScheduledJob>);
-  await passUntil("01T03:01");
-  expect(service.completed).toEqual(["01T03:00"]);
-  expect(service.warnings).toEqual([expect.stringContaining("the unknown option takeOver")]);
 });
