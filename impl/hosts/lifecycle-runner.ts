@@ -6,6 +6,7 @@ import { Announcer } from "./announcer.ts";
 import { mostWaitMs } from "./clock.ts";
 import { Duty } from "./duty.ts";
 import { HostError, markPassing } from "./error.ts";
+import type { Grace } from "./grace.ts";
 import { readSwitch } from "./known-options.ts";
 import { type Destination, LeaderCalls } from "./leader-calls.ts";
 import {
@@ -29,8 +30,7 @@ export interface Office<Signal> {
   readonly self: ProcessId;
   /** Records each leader. The host counts renewals and errors. */
   readonly meter: Meter;
-  /** How long work may take to stop after its signal has aborted, in milliseconds. */
-  readonly graceMs: number;
+  readonly grace: Grace;
   /** The time without a leader that is reported, in milliseconds. */
   readonly vacancyMs: number;
   makeController(): Controller<Signal>;
@@ -59,15 +59,6 @@ export interface Office<Signal> {
   warn(warning: HostError): void;
 }
 
-/** The default of `graceMs`, where ticks give none. It is half of the time that Docker gives a program to end. */
-export const defaultGraceMs = 5_000;
-
-/** What is wrong with the option `graceMs`; `null` if nothing is. */
-export function findGraceMistake(graceMs: unknown): string | null {
-  if (graceMs === undefined || (typeof graceMs === "number" && graceMs >= 0 && graceMs <= mostWaitMs)) return null;
-  return `graceMs is ${String(graceMs)}\nGive a number of milliseconds from 0 to ${mostWaitMs}.`;
-}
-
 const leadsAlthoughStuck =
   "this process leads although its earlier work still runs, since no other one took the lead. That work is not started again, and the lead is offered to the others every 30 seconds\nLet the work stop when its signal aborts.";
 
@@ -87,6 +78,8 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   #duties: Duty<Own>[] = [];
   #leadership: Leadership = { leader: null };
   #isAbsent = false;
+  /** The limit for the work that was aborted last, in milliseconds. */
+  #graceMs = 0;
   /** Is fulfilled when the process has left; `null` until `close`. */
   #closed: Promise<void> | null = null;
   #hasLeft: () => void = () => {};
@@ -362,12 +355,13 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     this.#timers.get(timer)?.();
     this.#timers.delete(timer);
     if (!isOn) return;
-    const { graceMs: grace, vacancyMs: vacancy, wait } = this.#office;
+    const { grace, vacancyMs: vacancy, wait } = this.#office;
+    if (timer === "grace") this.#graceMs = this.#life.lead === "draining" ? grace.handoverMs : grace.lossMs;
     const rest = computeRestMs(this.#life.failures);
     // A process that cannot abstain gives the others their turn when it is elected.
     const turn = this.#office.abstain === undefined ? vacancy : 1_000;
     const decline = Math.min(rest, 4_000);
-    const ms = { grace, vacancy, rest, turn, decline, steady: 30_000, offer: 30_000 }[timer];
+    const ms = { grace: this.#graceMs, vacancy, rest, turn, decline, steady: 30_000, offer: 30_000 }[timer];
     this.#timers.set(
       timer,
       wait(Math.min(mostWaitMs, ms), () => this.#feed({ type: "timeout", timer }), timer),
@@ -375,7 +369,7 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   }
 
   #describeStuckWork(what: "stuck" | "stuck call"): HostError {
-    const { graceMs, words: { grace = `${graceMs} ms`, option = "graceMs" } = {} } = this.#office;
+    const { words: { grace = `${this.#graceMs} ms`, option = "graceMs" } = {} } = this.#office;
     if (what === "stuck call") {
       return new HostError(
         "work-stuck",

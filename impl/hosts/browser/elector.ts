@@ -6,8 +6,9 @@ import type { Announcer } from "../announcer.ts";
 import { Closable } from "../closable.ts";
 import { HostError, markPassing } from "../error.ts";
 import { findProtocolMistake } from "../given-algorithm.ts";
+import { chooseGrace, findGraceMistake, type Grace } from "../grace.ts";
 import { type Kind, readOptions } from "../known-options.ts";
-import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
+import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
 import type { CallOptions, ElectionEvents, Leader, Participant, ReignWithEpoch, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
@@ -27,10 +28,7 @@ export interface TabElectorOptions extends WarningOptions {
    * Browsers run the timers of hidden tabs only once a minute, which the default allows for.
    */
   readonly tickMs?: number;
-  /**
-   * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
-   * 5,000 by default. `resign` and `close` keep the lead for this long.
-   */
+  /** How many milliseconds `resign()` and `close()` keep the lead while the work stops. Default: 60,000. */
   readonly graceMs?: number;
   /** The first value of `mayLead`: whether this tab competes for the lead. `true` by default. */
   readonly mayLead?: boolean;
@@ -45,11 +43,16 @@ export interface TabElectorOptions extends WarningOptions {
   readonly onError?: (error: unknown) => void;
 }
 
+/** The options with their defaults. */
+interface Settings extends Required<Omit<TabElectorOptions, "graceMs">> {
+  readonly grace: Grace;
+}
+
 const kinds: Readonly<Record<keyof TabElectorOptions, Kind>> = {
   name: "string",
   tickMs: "number",
   graceMs: "number",
-  mayLead: "switch",
+  mayLead: "boolean",
   locks: "boolean",
   algorithm: "unknown",
   onError: "function",
@@ -67,7 +70,7 @@ const closingErrors = ["AbortError", "InvalidStateError", "UnknownError"];
 
 /** One tab of an election. */
 export class TabElector extends Closable implements Participant<AbortSignal> {
-  readonly #options: Required<TabElectorOptions>;
+  readonly #options: Settings;
   readonly #announcer: Announcer<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #lifecycle: Lifecycle<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #meter = new Meter(browserTime.steadyMs);
@@ -89,15 +92,15 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
   readonly #complain: (error: unknown) => void;
 
   /** @internal */
-  constructor(options: Required<TabElectorOptions>, complain: (error: unknown) => void) {
+  constructor(options: Settings, complain: (error: unknown) => void) {
     super();
     this.#options = { ...options, onError: this.#meter.count(options.onError) };
     this.#complain = this.#meter.count(complain);
-    const { algorithm, tickMs, graceMs, onError, onWarning } = this.#options;
+    const { algorithm, tickMs, grace, onError, onWarning } = this.#options;
     this.#lifecycle = new Lifecycle({
       self: me,
       meter: this.#meter,
-      graceMs,
+      grace,
       vacancyMs: restTicks(algorithm, { self: me, processes: [grantorId, me], parameters: null }) * tickMs,
       makeController: () => new AbortController(),
       wait: browserTime.wait,
@@ -358,7 +361,7 @@ function explainVacancy(failure: string | null): string {
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
   const given = readOptions(options, kinds, { name: "createTabElector", fail: (message) => new TypeError(message) });
-  const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs = defaultGraceMs, mayLead = true } = given;
+  const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs, mayLead = true } = given;
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
   }
@@ -380,5 +383,6 @@ export function createTabElector(options: TabElectorOptions): TabElector {
   };
   const complain = given.onError ? onError : (error: unknown): void => console.error(error);
   const onWarning = (warning: HostError): void => warn(given.onWarning, warning);
-  return new TabElector({ name, tickMs, graceMs, locks, mayLead, algorithm, onError, onWarning }, complain);
+  const grace = chooseGrace(graceMs);
+  return new TabElector({ name, tickMs, grace, locks, mayLead, algorithm, onError, onWarning }, complain);
 }

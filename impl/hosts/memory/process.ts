@@ -7,6 +7,7 @@ import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { type HostError, markFatal } from "../error.ts";
 import { raised, startsFromDisk } from "../first-epoch.ts";
+import { chooseGrace } from "../grace.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
@@ -110,7 +111,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     this.#lifecycle = new Lifecycle({
       self: this.id,
       meter: this.#meter,
-      graceMs: shared.graceTicks * tickMs,
+      grace: chooseGrace(shared.graceTicks * tickMs),
       vacancyMs: vacancyTicks * tickMs,
       words: { grace: `${shared.graceTicks} ticks`, vacancy: `${vacancyTicks} ticks`, option: "graceTicks" },
       makeController: () => new AbortController(),

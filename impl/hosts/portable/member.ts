@@ -29,7 +29,8 @@ import { canAbstain, checkCanAbstain } from "../candidacy.ts";
 import { Clock } from "../clock.ts";
 import { markFatal } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
-import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
+import { chooseGrace } from "../grace.ts";
+import { Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
 import { describeLacks, findRequirements, type Requirements } from "../needs.ts";
 import { hasPreVotes, type Paced } from "../pacing.ts";
@@ -147,7 +148,7 @@ export class Member {
     this.lifecycle = new Lifecycle({
       ...errors,
       self: id,
-      graceMs: options.graceMs ?? defaultGraceMs,
+      grace: chooseGrace(options.graceMs),
       // Connections take their time, however short a tick is.
       vacancyMs: Math.max(3_000, 2 * restTicks(this.#protocol, first) * tickMs),
       makeController: () => new AbortController(),

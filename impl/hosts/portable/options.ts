@@ -6,9 +6,9 @@ import { isOurName } from "../../algorithms/requirements.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
 import { findModelMistake } from "../given-algorithm.ts";
+import { findGraceMistake } from "../grace.ts";
 import { listParameterWarnings } from "../ignored-parameters.ts";
 import { type Kind, warnOfIgnored } from "../known-options.ts";
-import { findGraceMistake } from "../lifecycle-runner.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
 import type { WithNames } from "../parameter-names.ts";
@@ -45,7 +45,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * @defaultValue 250
    */
   readonly tickMs?: number;
-  /** How many milliseconds `resign()` and `close()` keep the lead while the work stops. @defaultValue 5,000 */
+  /** How many milliseconds `resign()` and `close()` keep the lead while the work stops. @defaultValue 60,000 */
   readonly graceMs?: number;
   /** Whether this process competes for the lead. You can change it later. @defaultValue `true` */
   readonly mayLead?: boolean;
@@ -103,7 +103,7 @@ export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id"
   isMessage: "function",
   tickMs: "number",
   graceMs: "number",
-  mayLead: "switch",
+  mayLead: "boolean",
   parameters: "unknown",
   firstEpoch: "number",
   allowTwoLeadersOnDisconnect: "risk",

@@ -77,7 +77,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
   constructor(options: StoreElectorOptions, naming: Naming) {
     super();
     this.#options = checkedOptions(options, "createStoreElector", naming);
-    const { store, name, label, graceMs, tickMs, onWarning } = this.#options;
+    const { store, name, label, grace, tickMs, onWarning } = this.#options;
     const onError = this.#meter.count(this.#options.onError);
     this.#hasOwnLabel = options.label !== undefined && options.label !== null;
     this.identity = identityOf(label, naming);
@@ -92,7 +92,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     this.#lifecycle = new Lifecycle({
       self: this.#id,
       meter: this.#meter,
-      graceMs,
+      grace,
       vacancyMs: 3 * this.#ms("lease"),
       makeController: () => new AbortController(),
       wait: hostTime.wait,

@@ -1,5 +1,5 @@
+import { chooseGrace, findGraceMistake, type Grace } from "../grace.ts";
 import { type Kind, readOptions } from "../known-options.ts";
-import { findGraceMistake } from "../lifecycle-runner.ts";
 import { describeCaller, errorsOf, HostError } from "../portable/error.ts";
 import type { WarningOptions } from "../warnings.ts";
 import type { Naming } from "./identity.ts";
@@ -29,7 +29,7 @@ export interface StoreElectorOptions extends WarningOptions {
   readonly leaseMs?: number;
   /**
    * How long `resign()` and `close()` keep the lead while they wait for the work to stop, in milliseconds.
-   * @defaultValue one lease
+   * @defaultValue 60,000, and at least one lease
    */
   readonly graceMs?: number;
   /** Whether this process competes for the lead. You can change it later. @defaultValue `true` */
@@ -87,7 +87,7 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
   ...observerKinds,
   label: "string",
   graceMs: "number",
-  mayLead: "switch",
+  mayLead: "boolean",
   firstEpoch: "number",
   wakeUps: "boolean",
 };
@@ -95,6 +95,13 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
 const jobFunctions = ["runOnce", "runOnSchedule", "runDue"] as const;
 
 export type JobFunction = (typeof jobFunctions)[number];
+
+/** The options with their defaults. */
+export interface Settings
+  extends Required<Omit<StoreElectorOptions, "firstEpoch" | "leaseMs" | "graceMs">>,
+    Pick<StoreElectorOptions, "firstEpoch"> {
+  readonly grace: Grace;
+}
 
 /**
  * Returns the options of a function with their defaults.
@@ -107,7 +114,7 @@ export function checkedOptions(
   of: "createStoreElector" | "createStoreObserver" | JobFunction | "readLastRun" | "askToResign" | "spread",
   naming: Naming,
   locate: (name: string) => string = String,
-): Required<Omit<StoreElectorOptions, "firstEpoch" | "leaseMs">> & Pick<StoreElectorOptions, "firstEpoch"> {
+): Settings {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const options = readOptions(
     given,
@@ -140,14 +147,13 @@ export function checkedOptions(
   if (firstEpoch !== undefined && !(Number.isSafeInteger(firstEpoch) && firstEpoch >= 1)) {
     throw fail(`firstEpoch is ${JSON.stringify(firstEpoch)}\nGive a whole number from 1.`);
   }
-  const { graceMs = 6 * tickMs } = options;
-  const graceMistake = findGraceMistake(graceMs);
+  const graceMistake = findGraceMistake(options.graceMs);
   if (graceMistake !== null) throw fail(graceMistake);
   return {
     store,
     name,
     tickMs,
-    graceMs,
+    grace: chooseGrace(options.graceMs, 6 * tickMs),
     label,
     mayLead: options.mayLead ?? true,
     wakeUps: options.wakeUps ?? true,

@@ -1,6 +1,7 @@
 /** The options of `runOnce`, and the warnings about them. */
+
+import { findGraceMistake } from "../../grace.ts";
 import { readOptions } from "../../known-options.ts";
-import { findGraceMistake } from "../../lifecycle-runner.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
 import { nodeNaming } from "../node-naming.ts";
@@ -142,6 +143,7 @@ const kinds = {
 
 /** The shared options with their defaults. */
 export type JobSettings = ReturnType<typeof checkedOptions> & {
+  readonly graceMs: number;
   readonly maxRunMs: number;
   readonly signal: AbortSignal | undefined;
 };
@@ -190,7 +192,7 @@ export function checkJobOptions(
     throw refuse("signal is no AbortSignal\nGive the signal of an AbortController.");
   }
   if (typeof work !== "function") throw refuse("the work is no function\nGive it as the second argument.");
-  return { ...checked, maxRunMs, signal, graceMs: graceMs ?? checked.graceMs };
+  return { ...checked, maxRunMs, signal, graceMs: graceMs ?? checked.grace.lossMs };
 }
 
 /** @throws HostError `option` */

@@ -2,8 +2,8 @@
 import { type Family, formatMetrics, Meter } from "../../metrics.ts";
 import { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
+import type { Settings } from "../options.ts";
 import { explainVacancy } from "../questions.ts";
-import type { Settings } from "./options.ts";
 import { isOwned, type Run, type Share } from "./reducer/share.ts";
 import { type Assignment, mostKeysTogether, mostSeats } from "./reducer/vocabulary.ts";
 import { leaseTicks, tenureTicks } from "./seats.ts";
@@ -127,7 +127,7 @@ export class Monitor {
   }
 
   reportStuck(runs: readonly Run[]): void {
-    const cause = `the work on ${describeKeys(runs.map(({ key }) => key))} still runs at least ${this.#settings.graceMs} ms after its signal aborted: another process may take over now. This process does not start that work again until it has ended`;
+    const cause = `the work on ${describeKeys(runs.map(({ key }) => key))} still runs at least ${this.#settings.grace.lossMs} ms after its signal aborted: another process may take over now. This process does not start that work again until it has ended`;
     this.report(new HostError("work-stuck", `${cause}\nLet the work stop when its signal aborts; or raise graceMs.`));
   }
 

@@ -3,7 +3,7 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
 import { nodeNaming } from "../node-naming.ts";
-import { checkedOptions } from "../options.ts";
+import { checkedOptions, type Settings } from "../options.ts";
 import type { Store } from "../store.ts";
 import { locateLongest } from "./records.ts";
 
@@ -34,7 +34,7 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   readonly leaseMs?: number;
   /**
    * How long the move of a key waits for work whose signal has aborted, in milliseconds.
-   * @defaultValue one lease; at least a minute if the move only evens the shares
+   * @defaultValue 60,000, and at least one lease
    */
   readonly graceMs?: number;
   /** The name of this process in its metrics and in the store. @defaultValue the machine's name */
@@ -48,19 +48,11 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   readonly onError?: (error: unknown) => void;
 }
 
-export type Settings = ReturnType<typeof checkedOptions> & {
-  /** How long a move that only evens the shares waits for the work, in milliseconds. */
-  readonly moveMs: number;
-};
-
-/** Such a move is not urgent, and during a backlog the work can wait long for a connection of its pool. */
-const usualMoveMs = 60_000;
-
 const kinds: Readonly<Record<keyof SpreadOptions, Kind>> = {
   store: "object",
   name: "string",
   keys: "unknown",
-  mayLead: "switch",
+  mayLead: "boolean",
   tickMs: "number",
   leaseMs: "number",
   graceMs: "number",
@@ -85,7 +77,7 @@ export function checkSpreadOptions(given: SpreadOptions<string | number>, work: 
   if (typeof work !== "function") throw fail("the work is no function\nGive it as the second argument.");
   if (types.isGeneratorFunction(work))
     throw fail("the work is a generator, which would never run\nGive an async function.");
-  return { ...settings, moveMs: common.graceMs ?? Math.max(settings.graceMs, usualMoveMs) };
+  return settings;
 }
 
 /**

@@ -2,11 +2,11 @@
 import { Clock } from "../../clock.ts";
 import type { ReignWithEpoch } from "../../participant.ts";
 import { hostTime } from "../../portable/time.ts";
+import type { Settings } from "../options.ts";
 import { measureToBeat } from "../questions.ts";
 import { Assignments } from "./assignments.ts";
 import { Documents } from "./documents.ts";
 import { Monitor } from "./monitor.ts";
-import type { Settings } from "./options.ts";
 import { mostLapses, Probation } from "./probation.ts";
 import { Records } from "./records.ts";
 import {
@@ -64,7 +64,7 @@ export class SpreadRunner {
   #hasLeft: () => void = () => {};
 
   constructor(settings: Settings, program: Program) {
-    const { store, name, label, tickMs, graceMs, moveMs, firstEpoch, onWarning } = settings;
+    const { store, name, label, tickMs, grace, firstEpoch, onWarning } = settings;
     const { clock } = this;
     this.#tickMs = tickMs;
     this.#program = program;
@@ -108,7 +108,9 @@ export class SpreadRunner {
       late: () => this.#records.reportSlowness(),
     });
     this.workers = new Workers({
-      ...{ clock, graceMs, moveMs, onError },
+      clock,
+      grace,
+      onError,
       work: program.work,
       tell: (outcome, keys) => this.feed({ type: "work", outcome, keys }),
     });
@@ -138,7 +140,7 @@ export class SpreadRunner {
     this.#isCarryingOut = true;
     while (this.#effects.length > 0) this.#carryOut(this.#effects.shift()!);
     this.#isCarryingOut = false;
-    if (this.#share.stage === "closing") this.workers.hurry();
+    if (this.#share.stage === "closing") this.workers.beginClosing();
     void this.#reports.publish();
   }
 

@@ -2,6 +2,7 @@
 import { keepContext } from "../../async-context.ts";
 import type { Clock } from "../../clock.ts";
 import { drawFunctionName, isInStack } from "../../duty.ts";
+import type { Grace } from "../../grace.ts";
 import { computeRestMs } from "../../lifecycle.ts";
 import { isAbort } from "../../lifecycle-runner.ts";
 import type { LossReason, ReignWithEpoch } from "../../participant.ts";
@@ -25,15 +26,12 @@ interface Call {
   readonly controller: AbortController;
   readonly begunMs: number;
   hasEnded: boolean;
-  /** When the work counts as stuck, once its signal has aborted. */
-  overdueAtMs?: number;
   cancelTimer(): void;
 }
 
 interface Setup {
   readonly clock: Clock;
-  readonly graceMs: number;
-  readonly moveMs: number;
+  readonly grace: Grace;
   work(key: string, reign: ReignWithEpoch<AbortSignal>): unknown;
   tell(outcome: Outcome, keys: readonly string[]): void;
   onError(error: unknown): void;
@@ -95,19 +93,19 @@ export class Workers {
 
   abort(runs: readonly Run[], reason: LossReason): void {
     const error = new DOMException(`this process no longer owns the key: ${reason}`, "AbortError");
+    const { lossMs, handoverMs } = this.#setup.grace;
+    const limitMs = reason === "not-confirmed" ? lossMs : handoverMs;
     for (const call of runs.map(({ key }) => this.#calls.get(key)!)) {
       if (hostTime.steadyMs() - call.begunMs >= steadyMs) this.#failures.delete(call.key);
       if (this.#unstarted.delete(call)) this.#end(call, "returned");
-      this.#limit(call, reason === "replaced" ? this.#setup.moveMs : this.#setup.graceMs);
+      this.#limit(call, limitMs);
       if (call.reign === null) continue;
       call.reign = null;
       call.controller.abort(error);
     }
   }
 
-  /** The process closes, so the moves that have begun wait for at most `graceMs` more. */
-  hurry(): void {
-    for (const call of this.#calls.values()) if (call.overdueAtMs !== undefined) this.#limit(call, this.#setup.graceMs);
+  beginClosing(): void {
     this.#isClosing = true;
     this.#tellLastOutcomes();
   }
@@ -134,13 +132,9 @@ export class Workers {
     for (const call of this.#calls.values()) call.cancelTimer();
   }
 
-  /** Lets work count as stuck after this time, unless it has an earlier limit. */
+  /** Lets work count as stuck after this time. */
   #limit(call: Call, ms: number): void {
-    const atMs = hostTime.steadyMs() + ms;
-    if (call.hasEnded || atMs >= (call.overdueAtMs ?? Number.POSITIVE_INFINITY)) return;
-    call.cancelTimer();
-    call.overdueAtMs = atMs;
-    call.cancelTimer = hostTime.wait(ms, () => this.#note("overdue", call));
+    if (!call.hasEnded) call.cancelTimer = hostTime.wait(ms, () => this.#note("overdue", call));
   }
 
   async #run(call: Call): Promise<void> {

@@ -22,7 +22,7 @@ export type Member = Participant<AbortSignal> & {
 
 export interface Settings {
   readonly size: number;
-  readonly graceMs: number;
+  readonly graceMs?: number;
   readonly mayLead?: boolean;
   readonly onError?: (error: unknown) => void;
 }
@@ -157,7 +157,7 @@ const memory: Host = {
   // The others notice by a timeout, and votes may split.
   successionMs: 16 * tickMs,
   cause: /processes are down, paused or cut off.*\nRestart or resume/,
-  async start({ graceMs, ...options }) {
+  async start({ graceMs = 5_000, ...options }) {
     // Without this, a leader that is cut off continues to lead.
     const parameters = { ...raftProductionModel.parameters!, checkQuorum: true };
     const graceTicks = graceMs / tickMs;

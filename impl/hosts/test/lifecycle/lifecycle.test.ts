@@ -147,6 +147,40 @@ describe.each(hosts)("an election $name", (host) => {
     await until(findLeader);
   });
 
+  test.skipIf(host.name === "in memory")("by default, keeps the lead for a minute while the work stops", async () => {
+    election = await host.start({ size: 3, onError });
+    await until(findLeader);
+    const first = findLeader()!;
+    void first.lead(() => new Promise(() => {}));
+    void first.close();
+    const ms = await until(findLeader);
+    expect(ms).toBeGreaterThanOrEqual(60_000);
+    expect(ms).toBeLessThanOrEqual(60_000 + host.successionMs);
+    expect(withCode("work-stuck")).toMatchObject([{ message: expect.stringContaining("60000 ms") }]);
+  });
+
+  test("by default, calls work stuck within seconds if the lead was lost", async () => {
+    election = await host.start({ size: 3, onError });
+    await until(findLeader);
+    const first = findLeader()!;
+    void first.lead(() => new Promise(() => {}));
+    election.setBroken(true);
+    await until(() => first.reign === null);
+    expect(await until(() => withCode("work-stuck").length > 0)).toBeLessThanOrEqual(5_000 + stepMs);
+    election.setBroken(false);
+    await until(findLeader);
+  });
+
+  test.each([
+    ["error", "there is no event error\nThe events are leader, follower, lost. Errors go to the option onError."],
+    ["Leader", "there is no event Leader\nDid you mean leader?"],
+    ["toString", "there is no event toString"],
+  ])("refuses a listener of %s", async (name, message) => {
+    const first = await start();
+    expect(() => first.on(name as never, () => {})).toThrow(message);
+    expect(() => first.on("lost", undefined as never)).toThrow("the listener is no function");
+  });
+
   test("keeps a process with stuck work from leading while others can, and reports it once", async () => {
     const first = await start();
     let [runs, unstick] = [0, (): void => {}];

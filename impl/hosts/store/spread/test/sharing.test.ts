@@ -106,13 +106,14 @@ describe("Work", () => {
     }),
   );
 
-  story("that is stopping for a join holds up close only for graceMs", async (fleet) => {
+  story("keeps its keys for a minute after close", async (fleet) => {
     const owner = await fleet.join(1, { keys }, () => new Promise(() => {}));
     await fleet.settle();
-    await fleet.join(1, { keys });
-    await fleet.pass(10);
     void fleet.close(owner);
-    await fleet.pass(9);
+    await fleet.join(1, { keys });
+    await fleet.pass(59_000 / tickMs);
+    expect([fleet.shares, fleet.codes.includes("work-stuck")]).toEqual([[0], false]);
+    await fleet.pass(1_000 / tickMs + 8);
     expect(fleet.shares).toEqual([64]);
   });
 
@@ -154,7 +155,7 @@ describe("Work", () => {
   });
 
   story("that is stuck is reported, and does not start a second time in its process", async (fleet) => {
-    const stuck = await fleet.join(1, { keys: ["a"] }, () => sleep(60 * tickMs));
+    const stuck = await fleet.join(1, { keys: ["a"], graceMs: 6 * tickMs }, () => sleep(60 * tickMs));
     await fleet.settle();
     stuck.shards.mayLead = false;
     stuck.shards.mayLead = true;
