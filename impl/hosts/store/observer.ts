@@ -5,6 +5,7 @@ import { nodeNaming } from "./node-naming.ts";
 import { checkedOptions, type StoreObserverOptions } from "./options.ts";
 import { measureToBeat, Questions } from "./questions.ts";
 import { isOutdated, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
+import { startHost } from "./start.ts";
 
 /**
  * Follows an election over a store without taking part. It only reads, once a tick.
@@ -15,7 +16,7 @@ import { isOutdated, judgeHolder, noteRead, type Sighting } from "./sighting.ts"
  *
  * @returns when the first read has failed, or when it is known whether a process leads. If the record names a leader,
  * that takes about one of the leader's ticks, or a lease if the leader is dead
- * @throws HostError `option` if an option is wrong
+ * @throws HostError `option` if an option is wrong, or if the store refuses the set-up
  * @example
  * ```ts
  * import { createStoreObserver, type PostgresPool, postgres } from "interregnum/hosts/store";
@@ -54,6 +55,7 @@ export async function createStoreObserver(options: StoreObserverOptions): Promis
   const look = async (decided: () => void): Promise<void> => {
     const record = await questions.read();
     if (isClosed) return;
+    if (questions.refusal !== null) return decided();
     const nowMs = performance.now();
     const isFirst = sighting === null;
     if (record !== undefined) sighting = noteRead(sighting, record, nowMs, tickMs);
@@ -67,6 +69,7 @@ export async function createStoreObserver(options: StoreObserverOptions): Promis
     const beginsAnew = !isFirst && sighting?.sinceMs === nowMs;
     if (verdict !== "unproven" || beginsAnew) decided();
   };
-  await new Promise<void>((resolve, reject) => void look(resolve).catch(reject));
+  const begin = (): Promise<void> => new Promise((resolve, reject) => void look(resolve).catch(reject));
+  await startHost(questions, { begin, close: () => observer.close(), onError });
   return observer;
 }

@@ -6,7 +6,14 @@ import { abortWith } from "../abort.ts";
 import { shareWithCopies } from "../copies.ts";
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
-import { checkedRecord, type ElectionRecord, type Store, type StoredRecord, ticksOfRequests } from "./store.ts";
+import {
+  checkedRecord,
+  type ElectionRecord,
+  isRefusal,
+  type Store,
+  type StoredRecord,
+  ticksOfRequests,
+} from "./store.ts";
 
 /** How often a controller is used again. Node warns of ten listeners, if an adapter leaves its own behind. */
 const mostUses = 7;
@@ -45,6 +52,8 @@ export class Requests {
   #failedAtMs = 0;
   /** How long the last three answers took, in milliseconds. */
   #answersMs: readonly number[] = [];
+  #refusal: HostError | null = null;
+  #onRefusal: (refusal: HostError) => void = (refusal) => this.report(refusal);
   #isClosed = false;
 
   /** @param mostWaiting - a further request is not sent, and gets no answer */
@@ -60,6 +69,16 @@ export class Requests {
   /** The last error of the store as text; `null` if there was an answer after it. */
   get failure(): string | null {
     return this.#failure;
+  }
+
+  /** The error with which the store has refused the program's set-up; `null` if it has not. To ask again is no use. */
+  get refusal(): HostError | null {
+    return this.#refusal;
+  }
+
+  /** Passes the first refusal to `listener`, instead of `onError`. */
+  onRefusal(listener: (refusal: HostError) => void): void {
+    this.#onRefusal = listener;
   }
 
   /** Reads a record. Returns `undefined` if there was no answer. */
@@ -144,12 +163,21 @@ export class Requests {
     } catch (thrown) {
       const error: unknown = signal.aborted ? signal.reason : thrown;
       this.#failure = String(error).split("\n")[0]!.slice(0, 400);
-      if (!this.#isClosed) this.report(error);
+      if (!this.#isClosed) this.#noteFailure(error);
       return undefined;
     } finally {
       clearTimeout(timeout);
       this.#waiting.delete(end);
       this.#passWarnings();
+    }
+  }
+
+  #noteFailure(error: unknown): void {
+    if (!isRefusal(error)) {
+      this.report(error);
+    } else if (this.#refusal === null) {
+      this.#refusal = error;
+      this.#onRefusal(error);
     }
   }
 

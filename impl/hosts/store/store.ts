@@ -34,6 +34,9 @@ export interface StoredRecord extends ElectionRecord {
  *
  * An error goes to `onError`. Its message should name the cause in its first line and the remedy in
  * the second, and no secret. The next request must work if the cause is gone.
+ *
+ * A `HostError` with the code `option` is a refusal: the program must be changed, so the host does not
+ * ask again. It throws that error at its start, or closes if the store was down until then.
  */
 export interface Store {
   /** Reads the record of an election; `null` if there is none. */
@@ -85,6 +88,11 @@ export interface Store {
  * adapter through any wrapper of a store.
  */
 export const ticksOfRequests: WeakMap<AbortSignal, number> = shareWithCopies("ticksOfRequests", new WeakMap());
+
+/** Whether an error of a request says that the program must be changed. */
+export function isRefusal(error: unknown): error is HostError {
+  return error instanceof HostError && error.code === "option";
+}
 
 /**
  * Returns the record from a store if it is valid.

@@ -165,6 +165,10 @@ class OnceRunner<Value> {
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
     this.#questions = new Questions(store, this.#key, tickMs, settings);
+    this.#questions.onRefusal((refusal) => {
+      this.#failure = refusal;
+      this.#cancel();
+    });
   }
 
   begin(): void {

@@ -17,7 +17,7 @@ import { type OnceSettings, patienceTicks } from "../once/once-options.ts";
 import { describeOutage } from "../once/reports.ts";
 import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/run-once.ts";
 import { Questions } from "../questions.ts";
-import { describeForeignRecord } from "../store.ts";
+import { describeForeignRecord, isRefusal } from "../store.ts";
 import { DuplicateWatch } from "./duplicates.ts";
 import type { ScheduleSettings } from "./options.ts";
 import { type Announce, findSlot, listAnnouncements, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
@@ -80,6 +80,8 @@ export class ScheduleRunner<Value> {
     this.#planner = { calendar, catchUp, retry, startedAt: Date.now(), ownSlot, isPunctual: stays, open: null };
     this.#reports = new ScheduleReports(settings);
     this.#questions = new Questions(store, locateJob(name), tickMs, settings);
+    // `#backOff` throws it.
+    this.#questions.onRefusal(() => {});
     // Calls of `runDue` may overlap each other and a schedule.
     const isLasting = stays && !signal?.aborted;
     this.#duplicates = isLasting ? new DuplicateWatch(store, name, () => this.#reports.noteDuplicate()) : null;
@@ -257,6 +259,7 @@ export class ScheduleRunner<Value> {
   /** Waits for a tick after a request that has failed. */
   async #backOff(askedMs: number): Promise<void> {
     const { name, tickMs } = this.#settings;
+    if (this.#questions.refusal !== null) throw this.#questions.refusal;
     this.#failingSinceMs ??= askedMs;
     const isExhausted = hostTime.steadyMs() - this.#failingSinceMs >= patienceTicks * tickMs;
     if (isExhausted && !this.#stays) throw describeOutage(name, this.#questions.failure);
@@ -264,7 +267,7 @@ export class ScheduleRunner<Value> {
   }
 
   #fail(error: unknown): void {
-    if (!this.#stays) throw error;
+    if (!this.#stays || isRefusal(error)) throw error;
     this.#settings.onError(error);
   }
 
