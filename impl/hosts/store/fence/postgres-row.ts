@@ -8,6 +8,7 @@
 import { createHash } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
 import { codeOf } from "../adapter.ts";
+import { chooseSchema, searchPath } from "../adapters/postgres/postgres-schema.ts";
 import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
 import { askAfresh } from "./postgres-left-open.ts";
 import {
@@ -77,25 +78,12 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
   return created;
 }
 
-/**
- * The first of several schemas may belong to one of several logins that share their data, or to a tenant. Those logins
- * need one table, and tenants need one each. Only the user knows which it is. The setting decides, since
- * `current_schemas` leaves out the schemas that are missing, or that this login may not use.
- */
 async function checkSearchPath(ask: Run, table: string): Promise<void> {
-  const parts = "(current_schema() = 'public')::int, ' ', current_setting('search_path')";
-  const [createsInPublic, ...words] = await selectMarked(ask, `select concat('${mark}', ${parts})`);
-  const path = splitPath(words.join(" "));
-  if (path.length === 1 && path[0] !== "$user") return;
-  if (createsInPublic === "1" && path.find((schema) => schema !== "$user") === "public") return;
+  const words = await selectMarked(ask, `select concat('${mark}', ${searchPath})`);
+  if (chooseSchema(words.join(" ")) !== null) return;
   const cause = `the table ${table} does not exist, and search_path does not name exactly one fixed schema, so other processes could get another fence`;
-  const remedy = `Give table: "SCHEMA.${table}", with the same schema in all processes that share the data. If the election is in PostgreSQL, name the schema in the option table of its store too.`;
+  const remedy = `Give table: "SCHEMA.${table}", with the same schema in all processes that share the data.`;
   throw new HostError("option", `raiseFence: ${cause}\n${remedy}`);
-}
-
-/** The names in a `search_path`. PostgreSQL reads those without quotes in lower case. */
-function splitPath(setting: string): readonly string[] {
-  return Array.from(setting.matchAll(/"((?:[^"]|"")*)"|[^\s,]+/g), ([whole, inner]) => inner ?? whole.toLowerCase());
 }
 
 class PostgresRow implements FenceRow {

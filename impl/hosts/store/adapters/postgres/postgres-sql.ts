@@ -10,6 +10,7 @@ import { topicOf } from "../../releases.ts";
 import type { Store, StoredRecord } from "../../store.ts";
 import { Disconnects, type OpenBeside, type RunDirectly } from "./postgres-disconnects.ts";
 import { News, notifyText } from "./postgres-news.ts";
+import { findSchema } from "./postgres-schema.ts";
 
 /** The way to a database, through some client. */
 export interface PostgresLink extends Pick<BatchStore, "connect" | "reconnect" | "close"> {
@@ -31,8 +32,8 @@ export interface PostgresLink extends Pick<BatchStore, "connect" | "reconnect" |
 /** The options that all clients of PostgreSQL have. */
 export interface PostgresTableOptions {
   /**
-   * The table of the elections. Name its schema, as in `app.elections`: a name without a schema follows `search_path`,
-   * which can split an election.
+   * The table of the elections. Name its schema, as in `app.elections`. A name without a schema is refused if
+   * `search_path` is ambiguous.
    * @defaultValue `"interregnum_elections"`
    */
   readonly table?: string;
@@ -69,7 +70,11 @@ export const tableKinds = {
 
 /** The statement that creates the table, in case your program has no permission to do so. */
 export function postgresTable(table = "interregnum_elections"): string {
-  return `create table if not exists ${quoted(table)} (election text primary key, epoch bigint not null, holder text, lease_ms integer not null, version text not null)`;
+  return createTable(quoted(table));
+}
+
+function createTable(place: string): string {
+  return `create table if not exists ${place} (election text primary key, epoch bigint not null, holder text, lease_ms integer not null, version text not null)`;
 }
 
 /**
@@ -188,8 +193,8 @@ class Tables implements BatchStore {
   #hasLeftover = false;
   /** The tables whose last statement got no answer, or that were found locked. */
   readonly #doubtful = new Set<string>();
-  /** The tables whose schema was asked for. */
-  readonly #located = new Set<string>();
+  /** The schemas of the tables that were given without one, until the link is closed. */
+  readonly #schemas = new Map<string, string>();
 
   constructor(link: PostgresLink, marker: string, news: News) {
     this.#link = link;
@@ -212,8 +217,6 @@ class Tables implements BatchStore {
     for (const [at, record] of records.entries()) {
       if (!(record instanceof Error)) this.#disconnects?.note(keys[at]!, record?.version ?? "");
     }
-    const tables = new Set(keys.filter((_, at) => !(records[at] instanceof Error)).map(findTable));
-    await this.#warnOfOwnSchema([...tables], signal, limitMs);
     return records;
   }
 
@@ -237,26 +240,18 @@ class Tables implements BatchStore {
   }
 
   close(): void {
+    this.#schemas.clear();
     this.#endLeftover(new AbortController().signal, 1_000).catch(() => {});
     this.#link.close?.();
     this.#disconnects?.endRetired();
   }
 
-  /**
-   * The default `search_path` begins with the user's own schema, so each such user gets another table. This asks only
-   * once, even without an answer: over a slow network, a second statement could make every read too late.
-   */
-  async #warnOfOwnSchema(tables: readonly string[], signal: AbortSignal, limitMs: number): Promise<void> {
-    const asked = tables.filter((table) => !table.includes(".") && !this.#located.has(table));
-    if (asked.length === 0 || signal.aborted) return;
-    for (const table of asked) this.#located.add(table);
-    const text = `select nspname || '.' || name as place from json_array_elements_text($1::text::json) as asked (name) join pg_class on pg_class.oid = to_regclass(quote_ident(name)) join pg_namespace on pg_namespace.oid = relnamespace where nspname in (current_user, session_user)`;
-    const rows = await this.#run<{ place: string }>(text, asked, signal, limitMs).catch(() => []);
-    for (const { place } of rows) {
-      const cause = `the table ${place} is in the user's own schema, so a process of another user can get another table, and lead or run the same job at the same time`;
-      const remedy = `If all processes use this table, give table: ${JSON.stringify(place)}. Otherwise stop them, and give all the same table with its schema.`;
-      this.#news.warn(`${cause}\n${remedy}`);
-    }
+  /** Asks for a missing schema once. Behind a pooler, a later statement may get a backend with another `search_path`. */
+  async #locate(run: Run, table: string): Promise<string> {
+    if (table.includes(".")) return quoted(table);
+    const schema = this.#schemas.get(table) ?? (await findSchema(run, table));
+    this.#schemas.set(table, schema);
+    return `${quoteName(schema)}.${quoteName(table)}`;
   }
 
   /** Runs one statement for all items of the same table and kind. */
@@ -282,18 +277,20 @@ class Tables implements BatchStore {
     const answers: (Answer | Error)[] = [];
     for (const [key, group] of groups) {
       const table = findTable(key);
-      const askAll = async (): Promise<readonly (Answer | Error)[]> => {
+      const askAll = async (place: string): Promise<readonly (Answer | Error)[]> => {
         signal.throwIfAborted();
-        if (this.#doubtful.has(table)) await checkUnlocked(run, table);
+        if (this.#doubtful.has(table)) await checkUnlocked(run, table, place);
         this.#doubtful.add(table);
-        const all = await isolateErrors(group, (some) => ask(run, quoted(table), some), blame);
+        const all = await isolateErrors(group, (some) => ask(run, place, some), blame);
         this.#doubtful.delete(table);
         return all;
       };
-      const found = await withTable(run, table, key[0] === "+", askAll).catch((error: unknown) => {
-        const failure = this.#describe(error);
-        return group.map(() => failure);
-      });
+      const found = await this.#locate(run, table)
+        .then((place) => withTable(run, { table, place, create: key[0] === "+" }, () => askAll(place)))
+        .catch((error: unknown) => {
+          const failure = this.#describe(error);
+          return group.map(() => failure);
+        });
       for (const [at, { index }] of group.entries()) answers[index] = found[at]!;
     }
     return answers;
@@ -338,23 +335,31 @@ class Tables implements BatchStore {
 }
 
 /** No statement can skip a lock on a whole table, and the elections in other tables would wait with it. */
-async function checkUnlocked(run: Run, table: string): Promise<void> {
+async function checkUnlocked(run: Run, table: string, place: string): Promise<void> {
   const text = `select pid::text from pg_locks where relation = to_regclass($1::text::json #>> '{}') and database = (select oid from pg_database where datname = current_database()) and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')`;
-  const [lock] = await run<{ pid: string | null }>(text, quoted(table)).catch((error: unknown) =>
+  const [lock] = await run<{ pid: string | null }>(text, place).catch((error: unknown) =>
     isPostgresAnswer(error) ? [] : Promise.reject(error),
   );
   if (lock === undefined) return;
   throw new HostError("store", `the table ${table} is locked by the backend ${lock.pid}\nEnd its transaction.`);
 }
 
+interface Table {
+  /** The name as it was given. */
+  readonly table: string;
+  /** The name with its schema, for a statement. */
+  readonly place: string;
+  readonly create: boolean;
+}
+
 /** Asks, and creates the table if it is missing. */
-async function withTable<T>(run: Run, table: string, create: boolean, ask: () => Promise<T>): Promise<T> {
+async function withTable<T>(run: Run, { table, place, create }: Table, ask: () => Promise<T>): Promise<T> {
   try {
     return await ask();
   } catch (error) {
     if (codeOf(error) !== "42P01") throw error;
     if (!create) throw new HostError("store", `the table ${table} does not exist\nCreate it: ${postgresTable(table)}`);
-    await run(postgresTable(table)).catch((failure: unknown) => {
+    await run(createTable(place)).catch((failure: unknown) => {
       // If two processes create it at the same time, one gets the error that its row, type or table exists.
       if (!["23505", "42710", "42P07"].includes(codeOf(failure))) throw failure;
     });
@@ -422,8 +427,9 @@ async function writeHalves(run: Run, table: string, writes: readonly Write[]): P
 
 /** The name of a table, with or without its schema, for a statement. */
 export function quoted(table: string): string {
-  return table
-    .split(".")
-    .map((part) => `"${part.replaceAll('"', '""')}"`)
-    .join(".");
+  return table.split(".").map(quoteName).join(".");
+}
+
+function quoteName(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
 }

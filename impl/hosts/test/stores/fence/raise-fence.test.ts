@@ -5,15 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
-import {
-  createStoreElector,
-  type Fence,
-  type Isolation,
-  postgres,
-  raiseFence,
-  runOnce,
-  postgresJs as storeOfPostgresJs,
-} from "../../../store/index.ts";
+import { createStoreElector, type Fence, type Isolation, raiseFence, runOnce } from "../../../store/index.ts";
 import { client as load, testDirectory } from "../servers/kind.ts";
 import { openPool } from "../servers/kinds/postgres.ts";
 import { Memory } from "../servers/memory.ts";
@@ -479,37 +471,6 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     const alone = await open({ user: "blue" });
     expect(await findCode(raiseFence(alone, name, { epoch: 1 }, { table: `${table}_2` }))).toBe("done");
   });
-
-  test.each([pg, postgresJs("postgres")])(
-    "an election over $name warns once of a table in the schema of its login",
-    async (driver) => {
-      const { ask, open, pool, name } = await setUp("PostgreSQL", driver);
-      await ask(pool, `create user ${name}; create schema authorization ${name}`);
-      const { default: create } = await load<{ default: never }>("postgres");
-      async function listWarnings(user: string, table: string, isJob: boolean): Promise<readonly string[]> {
-        const warnings: string[] = [];
-        const onWarning = ({ message }: Error): void => void warnings.push(message);
-        const own = (await open({ user })) as never;
-        const store = driver === pg ? postgres(own, { table }) : storeOfPostgresJs(create, own, { table });
-        const options = { store, name, onWarning };
-        if (isJob) await runOnce({ ...options, at: new Date(), everyMs: 1_000 }, () => {});
-        else {
-          const elector = await createStoreElector(options);
-          await new Promise<void>((resolve) => void elector.lead(() => resolve()));
-          await elector.close();
-        }
-        return warnings.filter((message) => message.includes("own schema"));
-      }
-      for (const isJob of [false, true]) {
-        const table = `${name}_Is_${isJob}`;
-        expect(await listWarnings(name, table, isJob)).toEqual([expect.stringContaining(`table: "${name}.${table}"`)]);
-        expect(await listWarnings(name, `${name}.${table}`, isJob)).toEqual([]);
-        expect(await listWarnings("postgres", table, isJob)).toEqual([]);
-      }
-      const raising = raiseFence(await open({ user: name }), name, { epoch: 1 }, { table: `${name}_fences` });
-      await expect(raising).rejects.toThrow("table of its store");
-    },
-  );
 
   test("decides by the setting of search_path, whichever of its schemas a login can use", async () => {
     const { ask, open, pool, name } = await setUp("PostgreSQL", pg);
