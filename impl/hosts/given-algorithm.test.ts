@@ -37,7 +37,7 @@ describe.each([
     ["the module of a model", modelModule, /algorithm is a whole module\nGive its export raftModel\./],
     ["the module of a protocol", raftModule, /a whole module\nGive a model, such as raftModel/],
     ["a module in CommonJS", { __esModule: true, default: raftModel }, /Give its export default\./],
-    ["a name", "raft", /algorithm is the text "raft"\nGive a model, .*not its name/],
+    ["a name", "raft", /algorithm is a text\nGive a model, .*not its name/],
     ["a promise", Promise.resolve(raftModel), /algorithm is a promise\nAwait it/],
     ["a number", 3, /algorithm is 3\nGive a model/],
     ["a function", raft.step, /algorithm has no protocol\nGive a model/],
@@ -79,7 +79,7 @@ test.each<[string, unknown, RegExp]>([
 
 test.each<[string, unknown, RegExp]>([
   ["a module", raftModule, /the protocol is a whole module\nGive its export raft\./],
-  ["a name", "raft", /the protocol is the text "raft"/],
+  ["a name", "raft", /the protocol is a text/],
   ["undefined", undefined, /the protocol is missing\n.*check the name in its import/],
 ])("createRunner refuses %s", (_, protocol, text) => {
   const options = { protocol, cluster: { self: 1, processes: [1] }, send: vi.fn(), storage: createMemoryStorage() };

@@ -36,7 +36,7 @@ export function findProtocolMistake(place: string, given: unknown, example = "ra
 /** The mistakes of an import, and a name in place of the algorithm itself. */
 function findSlip(place: string, given: unknown, fits: (value: unknown) => boolean, usual: string): string | null {
   if (given === undefined) return `${place} is missing\n${usual}. If you have given one, check the name in its import.`;
-  if (typeof given === "string") return `${place} is the text ${JSON.stringify(given)}\n${usual}, and not its name.`;
+  if (typeof given === "string") return `${place} is a text\n${usual}, and not its name.`;
   if (Object(given) !== given) return `${place} is ${String(given)}\n${usual}.`;
   const fields = given as Readonly<Record<string | symbol, unknown>>;
   if (typeof fields["then"] === "function") return `${place} is a promise\nAwait it first.`;

@@ -15,10 +15,10 @@ export interface Address {
 export function addressOf(text: string, whose: string): Address {
   const address = parseAddress(text);
   if (address === null) {
-    throw new HostError(
-      "address",
-      `the address of ${whose} is “${text}”\nWrite host:port, such as 127.0.0.1:7001 or [::1]:7001.`,
-    );
+    // The login or the query of a URL may be a secret.
+    const shown = /[@?]/.test(text) ? "a URL" : `“${text}”`;
+    const remedy = "Write host:port, such as 127.0.0.1:7001 or [::1]:7001.";
+    throw new HostError("address", `the address of ${whose} is ${shown}\n${remedy}`);
   }
   return address;
 }
