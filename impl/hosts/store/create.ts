@@ -9,7 +9,7 @@ import type { StoreElectorOptions } from "./options.ts";
  * The promise resolves when the store has answered or failed for the first time, whether or not this process leads.
  * Errors of the store go to `onError`, and this process keeps trying.
  *
- * @throws {@link HostError} with the code `option` if an option is wrong
+ * @throws {@link HostError} with the code `option` if an option is wrong, or if the store refuses the set-up
  * @example
  * ```ts
  * import { setTimeout as sleep } from "node:timers/promises";

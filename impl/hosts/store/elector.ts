@@ -20,6 +20,7 @@ import { identityOf, labelOf, type Naming, numberOf, resignMark, storeId } from 
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
 import { isOutdated, isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
+import { startHost } from "./start.ts";
 import type { StoredRecord } from "./store.ts";
 import { WakeUps } from "./wake-ups.ts";
 
@@ -130,12 +131,14 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
 
   /** Starts, and returns when the store has answered or failed for the first time. @internal */
   begin(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#answered = resolve;
-      this.#lifecycle.tell(this.#leadership);
-      this.#wakeUps.listen(this.#options.wakeUps);
-      this.#runner.boot(1);
-    });
+    const begin = (): Promise<void> =>
+      new Promise((resolve) => {
+        this.#answered = resolve;
+        this.#lifecycle.tell(this.#leadership);
+        this.#wakeUps.listen(this.#options.wakeUps);
+        this.#runner.boot(1);
+      });
+    return startHost(this.#questions, { begin, close: () => this.close(), onError: this.#options.onError });
   }
 
   /** The leader as this process knows it, and its epoch. The leader is a number that is computed from its name. */
@@ -176,9 +179,10 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     return formatMetrics(this.#options.name, this.#options.label, this.#lifecycle.listMetrics());
   }
 
-  /** For a probe that restarts the process: `false` only if it has stuck work while the store answers. */
+  /** For a probe that restarts the process: `false` only after a fatal error, or for stuck work while the store answers. */
   get isLive(): boolean {
     this.#clock.catchUp();
+    if (this.#questions.refusal !== null) return false;
     // Work often waits for the same database as the election, and then a restart does not help.
     const isStoreSilent = hostTime.steadyMs() - this.#answeredAtMs > this.#ms("tenure");
     return !this.#lifecycle.isStuck || isStoreSilent;

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import {
   askToResign,
+  createStoreElector,
   createStoreObserver,
   HostError,
   memoryStore,
@@ -10,6 +11,7 @@ import {
   runOnce,
   runOnSchedule,
   type Store,
+  spread,
 } from "./index.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -45,7 +47,9 @@ const jobs = {
   runOnSchedule: (options: Options) => runOnSchedule({ ...options, cron: "0 3 * * *" }, work),
 };
 const hosts = {
+  createStoreElector,
   createStoreObserver,
+  spread: (options: Options) => spread({ ...options, keys: [1, 2] }, work),
 };
 const requests = {
   readLastRun: ({ store, name }: Options) => readLastRun({ store, name }),

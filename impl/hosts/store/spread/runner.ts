@@ -4,6 +4,7 @@ import type { ReignWithEpoch } from "../../participant.ts";
 import { hostTime } from "../../portable/time.ts";
 import type { Settings } from "../options.ts";
 import { measureToBeat } from "../questions.ts";
+import { startHost } from "../start.ts";
 import { Assignments } from "./assignments.ts";
 import { Documents } from "./documents.ts";
 import { Monitor } from "./monitor.ts";
@@ -123,12 +124,22 @@ export class SpreadRunner {
     return this.#share;
   }
 
+  get isLive(): boolean {
+    return this.#records.refusal === null && this.monitor.isLive;
+  }
+
   /** Starts, and returns when the store has answered or failed for the first time. */
   begin(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#answered = resolve;
-      this.#tick();
-    });
+    const begin = (): Promise<void> =>
+      new Promise((resolve) => {
+        this.#answered = resolve;
+        this.#tick();
+      });
+    const close = (): Promise<void> => {
+      this.feed({ type: "close" });
+      return this.closed;
+    };
+    return startHost(this.#records, { begin, close, onError: (error) => this.monitor.report(error) });
   }
 
   /** Takes a step at once. An effect may call the user's code, and the effects of its steps then wait for their turn. */

@@ -82,9 +82,9 @@ export class Spread<Key extends string | number = string> extends Closable {
     return this.#catchUp().monitor.metrics;
   }
 
-  /** For a probe that restarts the process: `false` only if it has stuck work while it can renew its lease. */
+  /** For a probe that restarts the process: `false` only after a fatal error, or for stuck work while it can renew its lease. */
   get isLive(): boolean {
-    return this.#catchUp().monitor.isLive;
+    return this.#catchUp().isLive;
   }
 
   /** For an alarm: `false` if this process is closed, has stuck work, keeps renewing too late, or cannot take part. */
@@ -132,7 +132,7 @@ export class Spread<Key extends string | number = string> extends Closable {
  * - Each call of `work` has the context of `AsyncLocalStorage` in which `spread` was called.
  *
  * @returns when the store has answered or failed for the first time, before any work has begun
- * @throws HostError `option` if an option is wrong
+ * @throws HostError `option` if an option is wrong, or if the store refuses the set-up
  * @example
  * ```ts
  * import { setTimeout as sleep } from "node:timers/promises";
