@@ -269,8 +269,10 @@ export class Member {
     if (!this.#membership.allows(request)) return;
     const leading = this.lifecycle.holdsLead ? this.#findLeading() : null;
     const heir = findHeir(request);
-    if (leading === null || !givesUpLead(leading, request)) this.#runner?.feed({ type: "ask", request });
-    else if (heir === undefined || this.#isWilling(heir)) {
+    if (leading === null || !givesUpLead(leading, request)) {
+      this.#membership.prepare?.({ type: "request", request });
+      this.#runner?.feed({ type: "ask", request });
+    } else if (heir === undefined || this.#isWilling(heir)) {
       this.#transfer.wish = request;
       this.lifecycle.resign();
     }
@@ -462,6 +464,7 @@ export class Member {
     else if (!this.#restraint.hold(frame)) {
       this.#reporter.count.received += 1;
       this.#errors.meter.noteMessage(from, this.id);
+      this.#membership.prepare?.({ type: "receive", from, message: read.message });
       runner.feed({ type: "arrival", from, incarnation, to, message: read.message });
     }
   }

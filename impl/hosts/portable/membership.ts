@@ -1,4 +1,5 @@
 /** Who takes part in an election: the voters that the processes have agreed on, or a list that is fixed in their options. */
+import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Clock } from "../clock.ts";
@@ -41,6 +42,8 @@ export interface Membership {
   readonly objection: Objection;
   /** Whether the program may give this request to the reducer. */
   allows(request: unknown): boolean;
+  /** The reducer is about to get a message of another process, or a request of the program. */
+  prepare?(event: Event<Vocabulary>): void;
   /** What the program is to know of the leader that the algorithm names. */
   review(leadership: Leadership): Leadership;
   /** Why nobody leads, a line break, and the remedy; `null` unless a change of the list is the reason. */
