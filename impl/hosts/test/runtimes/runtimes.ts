@@ -55,9 +55,10 @@ export const runtimes: readonly Runtime[] = [
     (bun, script) => inFile(`${script}\nconsole.log(result);`, "script.mjs", (file) => printed(bun, ["run", file])),
   ),
   packaged("Deno", /^Deno\//, [`@deno/${process.platform}-${process.arch}-glibc/deno`], (deno, script) =>
-    inFile(`${script}\nconsole.log(result);`, "script.mjs", (file) =>
-      printed(deno, ["run", "--quiet", "--no-remote", "--allow-net=127.0.0.1", file]),
-    ),
+    inFile(`${script}\nconsole.log(result);`, "script.mjs", (file, directory) => {
+      const permissions = ["--allow-net=127.0.0.1", `--allow-read=${directory}`, `--allow-write=${directory}`];
+      return printed(deno, ["run", "--quiet", "--no-remote", ...permissions, file]);
+    }),
   ),
   packaged("workerd", /^Cloudflare-Workers$/, [`@cloudflare/workerd-${process.platform}-64/bin/workerd`], runInWorkerd),
   { name: "QuickJS", userAgent: null, missing: null, run: runInQuickJs },

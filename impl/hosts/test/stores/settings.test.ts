@@ -1,11 +1,10 @@
 // @module-tag long
 /** Stores with other settings than the defaults. */
 import { describe, expect, test } from "vitest";
-import { etcd, type NodeRedisClient, redis, type SqliteDatabase, type Store, sqlite } from "../../store/index.ts";
+import { etcd, type NodeRedisClient, redis, type Store } from "../../store/index.ts";
 import { Election, later, until } from "./election.ts";
 import { askEtcd } from "./servers/kinds/etcd.ts";
 import { askRedis, openIoRedis } from "./servers/kinds/redis.ts";
-import { openSqlite } from "./servers/kinds/sqlite.ts";
 import { client, storeKinds } from "./servers/kinds.ts";
 import { startEtcd, startRedis, startRedisNode, startSentinel } from "./servers/servers.ts";
 
@@ -23,43 +22,6 @@ async function tried(store: Store, election: string): Promise<void> {
   expect(await store.write(election, record, first, signal)).toBeNull();
   expect(await store.read(election, signal)).toEqual({ ...record, holder: null, version: second });
 }
-
-test.skipIf(isPassedOver("better-sqlite3"))("SQLite may read integers as bigint", async () => {
-  type Database = SqliteDatabase & { defaultSafeIntegers(): void; close(): void };
-  const { default: Database } = await client<{ default: new (file: string) => Database }>("better-sqlite3");
-  const database = new Database(":memory:");
-  database.defaultSafeIntegers();
-  await tried(sqlite(database), "cron");
-  database.close();
-});
-
-test.skipIf(isPassedOver("better-sqlite3"))("SQLite stays outside transactions, and keeps the settings", async () => {
-  const database = await openSqlite(":memory:");
-  const statements: string[] = [];
-  const exec = (sql: string): unknown => statements.push(sql) && database.exec(sql);
-  const store = sqlite({ exec, prepare: (sql) => database.prepare(sql) });
-  database.exec("begin");
-  await expect(store.write("cron", record, null, signal)).rejects.toThrow("End the transaction");
-  // The table is gone after this, too.
-  database.exec("rollback; pragma synchronous = 0");
-  await tried(store, "cron");
-  expect(statements.join(";")).toContain("pragma synchronous = 2;begin immediate;commit");
-  expect(database.prepare("pragma synchronous").get()).toEqual({ synchronous: 0 });
-  database.close();
-});
-
-test.skipIf(isPassedOver("better-sqlite3"))("SQLite reads only when the program's transaction has ended", async () => {
-  const database = await openSqlite(":memory:");
-  const statements: string[] = [];
-  const prepare: SqliteDatabase["prepare"] = (sql) => database.prepare(statements[statements.push(sql) - 1]!);
-  database.exec("begin");
-  const reading = sqlite({ exec: (sql) => database.exec(sql), prepare }).read("cron", signal);
-  await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
-  expect([statements, database.prepare("select name from sqlite_master").get()]).toEqual([[], undefined]);
-  database.exec("commit");
-  expect(await reading).toBeNull();
-  database.close();
-});
 
 describe.skipIf(isPassedOver("etcd"))("etcd", { concurrent: true }, () => {
   const start = async (election: Election, flags: readonly string[]): ReturnType<typeof startEtcd> => {

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { HostError } from "../../../portable/error.ts";
 import { hostTime } from "../../../portable/time.ts";
 import { checkClient, describeFailure, readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore, StoreWrite } from "../../batch-store.ts";
@@ -50,7 +51,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
  * A new epoch is written with `synchronous = full`, and your setting is restored afterwards. The writes of all
  * elections share one transaction.
  *
- * @throws HostError `option` if the database or an option is wrong
+ * @throws HostError `option` if the database has no file, or if it or an option is wrong
  */
 export function sqlite(database: SqliteDatabase, options: SqliteOptions = {}): Store {
   checkClient("sqlite", database, ["exec", "prepare"], "Give a database of better-sqlite3 or node:sqlite.");
@@ -59,9 +60,34 @@ export function sqlite(database: SqliteDatabase, options: SqliteOptions = {}): S
   return shareStore(database, ["sqlite", table], make, (election) => election);
 }
 
+/**
+ * No other process can open a database that is temporary or in memory. SQLite names no file for either, however it
+ * was opened. A server such as that of libSQL may hide its file, but it uses a write-ahead log, which needs one.
+ *
+ * @returns whether the database has answered. One that is locked, remote or not open yet may not
+ * @throws HostError `option`
+ */
+function checkFile(database: SqliteDatabase): boolean {
+  const ask = (pragma: string, column: string): unknown => Object(database.prepare(`pragma ${pragma}`).get())[column];
+  try {
+    // The first row is the main database.
+    if (ask("database_list", "file") !== "" || ask("journal_mode", "journal_mode") === "wal") return true;
+  } catch {
+    return false;
+  }
+  throw new HostError(
+    "option",
+    "sqlite: the database has no file, so each process would elect itself\nOpen the same file in all processes: its name must not be empty or :memory:. In a unit test, use memoryStore().",
+  );
+}
+
 function makeBatches(database: SqliteDatabase, table: string): BatchStore {
+  let isChecked = checkFile(database);
   /** Returns a function that reads a record. It creates the table if it is missing. */
   const prepareRead = (): ((election: string) => StoredRecord | null) => {
+    // The database works now. If it still gives no answer, it is a server that does not allow the question.
+    if (!isChecked) checkFile(database);
+    isChecked = true;
     database.exec(
       `create table if not exists ${table} (election text primary key, epoch integer not null, holder text, lease_ms integer not null, version text not null)`,
     );
