@@ -2,6 +2,7 @@
 import { mostWaitMs } from "../clock.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { describeCaller, HostError } from "../portable/error.ts";
+import { hideSecrets } from "./secrets.ts";
 import type { Store } from "./store.ts";
 
 /**
@@ -68,17 +69,6 @@ export function describeFailure(
     networkRemedies.find(([pattern]) => pattern.test(code))?.[1] ??
     "Check that it runs, and that this process can reach it.";
   return new HostError("store", `${store} fails: ${message}\n${advice}`, { cause });
-}
-
-function hideSecrets(text: string, secrets: readonly unknown[]): string {
-  let hidden = text.replace(/\/\/\S*@/g, "//***@");
-  for (const secret of secrets) {
-    if (typeof secret !== "string" || secret === "") continue;
-    // A short password may be a part of any word.
-    const pattern = secret.replace(/[^\w]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
-    hidden = hidden.replace(new RegExp(secret.length < 6 ? `(?<!\\w)${pattern}(?!\\w)` : pattern, "g"), "***");
-  }
-  return hidden;
 }
 
 /** Where an adapter of {@link shareStore} keeps a record. All adapters of one client and settings have one `store`. */

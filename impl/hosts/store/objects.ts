@@ -1,6 +1,7 @@
 /** What the stores of objects have in common: S3, Azure Blob Storage and Google Cloud Storage. */
 import { HostError } from "../portable/error.ts";
 import { checkName } from "./limits.ts";
+import { showName } from "./secrets.ts";
 import { checkedRecord, describeForeignRecord, type ElectionRecord, type StoredRecord } from "./store.ts";
 
 /** Each request is charged for, and clients wait some hundred milliseconds before they repeat one. */
@@ -16,7 +17,7 @@ const mostKeyBytes = 1_024;
  */
 export function checkPrefix(adapter: string, prefix: string): void {
   if (!/(^|\/)\.{0,2}\/|[\\\p{Cc}\p{Surrogate}]/u.test(prefix)) return;
-  throw new HostError("option", `${adapter}: prefix is ${JSON.stringify(prefix)}\nGive a path such as app/elections/.`);
+  throw new HostError("option", `${adapter}: prefix is ${showName(prefix)}\nGive a path such as app/elections/.`);
 }
 
 /**

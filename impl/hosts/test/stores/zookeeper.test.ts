@@ -93,5 +93,5 @@ describe.skipIf(isPassedOver)("ZooKeeper", () => {
 
 test("Addresses that cannot be read are refused", () => {
   expect(() => zookeeper({} as ZooKeeperOptions)).toThrow("addresses is missing");
-  expect(() => zookeeper({ addresses: "zk-0" })).toThrow("the address of ZooKeeper is “zk-0”\nWrite host:port");
+  expect(() => zookeeper({ addresses: "zk-0" })).toThrow("addresses is no list of hosts with ports\nWrite them as");
 });

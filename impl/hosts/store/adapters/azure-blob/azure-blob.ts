@@ -11,6 +11,7 @@ import {
   objectTickMs,
   parseMetadata,
 } from "../../objects.ts";
+import { hideSecrets } from "../../secrets.ts";
 import type { Store } from "../../store.ts";
 
 /** The fields of an answer of Azure Blob Storage that are used. */
@@ -119,9 +120,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
 /** The client's error has the request with its signature, and a message with the time. */
 function describe(error: unknown): HostError {
   const [status, name] = [Number(Object(error).statusCode), nameOf(error)];
-  const line = String(Object(error).message ?? error)
-    .split("\n")[0]!
-    .replace(/\bsig=[^&\s]*/g, "sig=***");
+  const line = hideSecrets(String(Object(error).message ?? error)).split("\n")[0]!;
   const remedy = remedies.find(([pattern]) => pattern.test(`${status} ${name}`))?.[1];
   const text = Number.isNaN(status) ? line : `${status} ${name} ${line}`;
   return describeFailure("Azure Blob Storage", Object.assign(new Error(text), { code: name }), remedy);

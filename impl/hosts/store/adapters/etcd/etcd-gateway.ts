@@ -32,6 +32,8 @@ const loginPauseMs = 2_000;
 export class EtcdGateway {
   readonly #settings: Settings;
   readonly #url: string;
+  /** The name of the server in errors. Each other part of its address may be secret. */
+  readonly #name: string;
   readonly #login: { readonly name: string; readonly password: string } | null;
   /** The token, or `null` if etcd demands none. It is absent until the next login. */
   #token: Promise<string | null> | undefined;
@@ -46,6 +48,16 @@ export class EtcdGateway {
       const what = url === undefined ? "is missing" : "is no address for HTTP";
       throw new HostError("option", `etcd: url ${what}\nGive one such as http://127.0.0.1:2379.`);
     }
+    // The path of a request is appended, so a query cannot work. An @ behind the host is from a broken login.
+    const hasPlainPath = parsed !== null && !/[?#@]/.test(parsed.pathname + parsed.search + parsed.hash);
+    if (send === undefined && !hasPlainPath) {
+      const remedy = "Give a login as user and password, and a token in headers.";
+      throw new HostError("option", `etcd: url has ?, # or @ after its host\n${remedy}`);
+    }
+    if (Symbol.iterator in (settings.headers ?? {}) || !areValid(settings.headers)) {
+      const remedy = "Give a plain object such as { authorization: token }, without line breaks in its texts.";
+      throw new HostError("option", `etcd: headers is invalid\n${remedy}`);
+    }
     // `fetch` refuses an address with a password, and prints it.
     const hasLogin = send === undefined && parsed !== null && parsed.username + parsed.password !== "";
     const inUrl = hasLogin ? `${decodeUrlPart(parsed.username)}:${decodeUrlPart(parsed.password)}` : undefined;
@@ -56,6 +68,7 @@ export class EtcdGateway {
     }
     this.#settings = settings;
     this.#url = (hasLogin ? parsed.origin + parsed.pathname : url).replace(/\/$/, "");
+    this.#name = hasPlainPath && parsed.host !== "" ? `etcd at ${parsed.protocol}//${parsed.host}` : "etcd";
     this.#login = name === undefined ? null : { name, password: password ?? rest.join(":") };
   }
 
@@ -136,9 +149,9 @@ export class EtcdGateway {
       throw Object.assign(new Error(`it answered ${response.status}: ${message}`), { code: response.status });
     } catch (error) {
       const remedy = remedies.find(([pattern]) => pattern.test(String(error)))?.[1];
-      const credentials = Object.entries(headers).filter(([name]) => /auth|token|key|cookie/i.test(name));
-      const secrets = [this.#login?.password, token, ...credentials.map(([, value]) => value)];
-      throw describeFailure(`etcd at ${this.#url.replace(/\/\/.*@/, "//")}`, error, remedy, secrets);
+      // A proxy may quote a header, also without a first word such as Bearer.
+      const values = Object.values(headers).map((value) => String(value).trim().replace(/^\w+ /, ""));
+      throw describeFailure(this.#name, error, remedy, [this.#login?.password, token, ...values]);
     }
   }
 }
@@ -147,6 +160,16 @@ export class EtcdGateway {
 export function findItemError(error: unknown): Error | null {
   const isOwn = /permission denied|too large|larger than max|too many operations|duplicate key/.test(String(error));
   return isOwn && codeOf((error as Error).cause) !== "" ? (error as Error) : null;
+}
+
+/** `fetch` would refuse each request, and quote the header. */
+function areValid(headers: Settings["headers"]): boolean {
+  try {
+    new Headers({ ...headers });
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function decodeUrlPart(part: string): string {

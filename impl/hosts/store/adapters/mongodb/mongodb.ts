@@ -5,6 +5,7 @@ import { checkClient, codeOf, describeFailure, endWithClient, readAdapterOptions
 import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
 import { checkLabel, checkName } from "../../limits.ts";
+import { showName } from "../../secrets.ts";
 import { SpareClient } from "../../spare-client.ts";
 import { describeForeignRecord, type Store, type StoredRecord } from "../../store.ts";
 import { createConnector, hasEnded, type MongoClient } from "./mongodb-client.ts";
@@ -50,7 +51,7 @@ export function mongodb(database: MongoDatabase, options: MongoOptions = {}): St
   const { collection = "interregnum_elections", timeoutMs } = readAdapterOptions("mongodb", options, kinds);
   if (/^$|^system\.|[$\0]/.test(collection)) {
     const remedy = "Give a name without $ that does not begin with system.";
-    throw new HostError("option", `mongodb: collection is ${JSON.stringify(collection)}\n${remedy}`);
+    throw new HostError("option", `mongodb: collection is ${showName(collection)}\n${remedy}`);
   }
   // Each call of `client.db()` returns another object.
   const { client = database, databaseName } = database as Partial<Database>;

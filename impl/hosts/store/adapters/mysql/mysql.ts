@@ -5,6 +5,7 @@ import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
 import { checkLabel, checkName } from "../../limits.ts";
 import { OwnConnection } from "../../own-connection.ts";
+import { showName } from "../../secrets.ts";
 import type { Store, StoredRecord } from "../../store.ts";
 import {
   type Connection,
@@ -59,7 +60,7 @@ export function mysql(pool: MysqlPool, options: MysqlOptions = {}): Store {
   const { table = "interregnum_elections", create = true, timeoutMs } = readAdapterOptions("mysql", options, kinds);
   if (!/^[^.\0]{1,64}(\.[^.\0]{1,64})?$/.test(table)) {
     const remedy = "Give a name such as app.elections, with up to 64 characters in each part.";
-    throw new HostError("option", `mysql: table is ${JSON.stringify(table)}\n${remedy}`);
+    throw new HostError("option", `mysql: table is ${showName(table)}\n${remedy}`);
   }
   const make = (): Store => {
     // An insert cannot skip a lock. If it has waited, it is repeated in smaller batches, over a second connection.

@@ -7,6 +7,7 @@ import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherRequests, isolateErrors } from "../../batches.ts";
 import { untilAborted } from "../../own-connection.ts";
 import { topicOf } from "../../releases.ts";
+import { showName } from "../../secrets.ts";
 import type { Store, StoredRecord } from "../../store.ts";
 import { Disconnects, type OpenBeside, type RunDirectly } from "./postgres-disconnects.ts";
 import { News, notifyText } from "./postgres-news.ts";
@@ -94,7 +95,7 @@ export function createPostgresStore(
   variant = "",
 ): Store {
   if (table.includes("\0") || table.split(".").includes("")) {
-    throw new HostError("option", `postgres: table is ${JSON.stringify(table)}\nGive a name such as app.elections.`);
+    throw new HostError("option", `postgres: table is ${showName(table)}\nGive a name such as app.elections.`);
   }
   const make = (): Store => {
     const marker = `/* interregnum ${randomUUID()} */`;

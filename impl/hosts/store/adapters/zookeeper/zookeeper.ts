@@ -1,11 +1,12 @@
 import { connect as dial, type Socket } from "node:net";
-import { type Address, addressOf } from "../../../node/addresses.ts";
+import { type Address, parseAddress } from "../../../node/addresses.ts";
 import { HostError } from "../../../portable/error.ts";
 import { readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherRequests } from "../../batches.ts";
 import { OwnConnection } from "../../own-connection.ts";
 import { Releases } from "../../releases.ts";
+import { showName } from "../../secrets.ts";
 import { parseRecord, type Store, type StoredRecord } from "../../store.ts";
 import { expectedErrors, field, int, requestTypes, text, ZooKeeperConnection } from "./zookeeper-connection.ts";
 
@@ -56,7 +57,7 @@ export function zookeeper(given: ZooKeeperOptions): Store {
   const { path = "/interregnum", user, connect = dial, timeoutMs } = options;
   const addresses = addressesIn(options.addresses);
   if (!/^\/$|^(\/(?!\.\.?(\/|$))[^/]+)+$/.test(path)) {
-    throw new HostError("option", `zookeeper: path is ${JSON.stringify(path)}\nGive one such as /shop/elections.`);
+    throw new HostError("option", `zookeeper: path is ${showName(path)}\nGive one such as /shop/elections.`);
   }
   const make = (): Store => {
     // Start with a random address, so that processes are spread over all of them.
@@ -158,5 +159,9 @@ function addressesIn(list: string): readonly Address[] {
   if (typeof list !== "string") {
     throw new HostError("option", "zookeeper: addresses is missing\nGive them, such as zk-0:2181,zk-1:2181.");
   }
-  return list.split(",").map((address) => addressOf(address.trim(), "ZooKeeper"));
+  const addresses = list.split(",").map((address) => parseAddress(address.trim()));
+  // The text is not shown, since it may have a login.
+  if (addresses.every((address) => address !== null) && !list.includes("@")) return addresses;
+  const remedy = "Write them as zk-0:2181,zk-1:2181. Give a login as the option user, and a chroot as path.";
+  throw new HostError("address", `zookeeper: addresses is no list of hosts with ports\n${remedy}`);
 }
