@@ -13,7 +13,13 @@ import {
 } from "./index.ts";
 
 const ask = (): never => expect.unreachable("a request was sent");
-const leases = kubernetes({ readNamespacedLease: ask, createNamespacedLease: ask, replaceNamespacedLease: ask });
+const api = { readNamespacedLease: ask, createNamespacedLease: ask, replaceNamespacedLease: ask };
+const leases = kubernetes(api, { namespace: "shop" });
+
+test.each([undefined, {}, { namespace: undefined }, { namespace: "" }])("Kubernetes with the options %o", (options) => {
+  const message = expect.stringMatching(/namespace is missing.*\n.*their Leases are in "default"/);
+  expect(() => kubernetes(api, options as never)).toThrow(expect.objectContaining({ code: "option", message }));
+});
 
 test.each([
   ["Kubernetes", leases, "Send Invoices", /takes no Lease with the name "Send Invoices/],

@@ -4,10 +4,10 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { type KubernetesLease, type KubernetesLeases, kubernetes } from "../../store/index.ts";
+import { type KubernetesLease, type KubernetesLeases, kubernetes, runDue } from "../../store/index.ts";
 import { later } from "./election.ts";
 import { testDirectory } from "./servers/kind.ts";
-import { kubernetesKinds, leasesPath, openLeases } from "./servers/kinds/kubernetes.ts";
+import { inDefault, kubernetesKinds, leasesPath, openLeases } from "./servers/kinds/kubernetes.ts";
 import { askKubernetes, kubernetesTokens, startScheduler } from "./servers/kubernetes.ts";
 import type { Server } from "./servers/servers.ts";
 import { eventually, isPassedOver, joinElection, never, record } from "./servers/tools.ts";
@@ -36,7 +36,7 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
   };
 
   test("takes turns with client-go, in growing epochs", async () => {
-    const first = await joinElection({ store: kubernetes(api), name: "turns", tickMs: 10_000 });
+    const first = await joinElection({ store: kubernetes(api, inDefault), name: "turns", tickMs: 10_000 });
     const { epoch } = (await first.elector.whenLeader())!;
     const scheduler = runScheduler("turns");
     let log = "";
@@ -49,7 +49,7 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
     const { holderIdentity, leaseTransitions } = (await readSpec("turns"))!;
     expect(leaseTransitions! + 1).toBeGreaterThan(epoch!);
 
-    const { elector } = await joinElection({ store: kubernetes(api), name: "turns", tickMs: 1_000 });
+    const { elector } = await joinElection({ store: kubernetes(api, inDefault), name: "turns", tickMs: 1_000 });
     await eventually(() => expect(holderIdentity).toContain(`${elector.leaderName}_`));
     expect(elector.reign).toBeNull();
     scheduler.kill("SIGTERM");
@@ -57,7 +57,7 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
   });
 
   test("goes on in a higher epoch after client-go has created the Lease again", async () => {
-    const first = await joinElection({ store: kubernetes(api), name: "again" });
+    const first = await joinElection({ store: kubernetes(api, inDefault), name: "again" });
     const { epoch } = (await first.elector.whenLeader())!;
     await first.elector.close();
     await kind.remove!(server.port, "", "again");
@@ -67,7 +67,7 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
     scheduler.stderr!.resume();
     expect((await eventually(() => readSpec("again")))?.leaseTransitions).toBe(0);
     scheduler.kill("SIGTERM");
-    const { elector } = await joinElection({ store: kubernetes(api), name: "again" });
+    const { elector } = await joinElection({ store: kubernetes(api, inDefault), name: "again" });
     const next = (await elector.whenLeader())!.epoch!;
     expect(next).toBeGreaterThan(epoch!);
     expect((await readSpec("again"))?.leaseTransitions).toBeGreaterThanOrEqual(next - 1);
@@ -75,20 +75,25 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
 
   test("counts from firstEpoch if it is given", async () => {
     for (const epoch of [1, 2]) {
-      const { elector } = await joinElection({ store: kubernetes(api), name: "first", firstEpoch: 1, tickMs: 10_000 });
+      const { elector } = await joinElection({
+        store: kubernetes(api, inDefault),
+        name: "first",
+        firstEpoch: 1,
+        tickMs: 10_000,
+      });
       expect((await elector.whenLeader())!.epoch).toBe(epoch);
       await elector.close();
     }
   });
 
   test("keeps the labels and owners of two Leases, also if another adapter has read them", async () => {
-    const [store, names] = [kubernetes(api), ["one", "two"]];
+    const [store, names] = [kubernetes(api, inDefault), ["one", "two"]];
     for (const name of names) await askKubernetes(server.port, "POST", leasesPath, { metadata: { name } });
     const checks = await Promise.all(names.map((name) => kind.addOtherData!(server.port, "", name)));
     const versions = await Promise.all(names.map(async (name) => (await store.read(name, never()))!.version));
     const [one, two] = [
       await store.write("one", record, versions[0]!, never()),
-      await kubernetes(api).write("two", record, versions[1]!, never()),
+      await kubernetes(api, inDefault).write("two", record, versions[1]!, never()),
     ];
     expect(await Promise.all(checks.map((check) => check()))).toEqual([true, true]);
 
@@ -110,8 +115,21 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
     await elector.whenLeader();
   });
 
+  test("gives each namespace its own job, which goes on in a copy of its Lease", async () => {
+    const job = { name: "fees", cron: "0 3 1 1 *" };
+    const runIn = (namespace: string) => runDue({ ...job, store: kubernetes(api, { namespace }) }, () => {});
+    for (const name of ["staging", "production"]) {
+      await askKubernetes(server.port, "POST", "/api/v1/namespaces", { metadata: { name } });
+    }
+    expect([await runIn("default"), await runIn("staging")]).toMatchObject([{ hasRun: true }, { hasRun: true }]);
+    const { body } = await askKubernetes<KubernetesLease>(server.port, "GET", `${leasesPath}/fees.once`);
+    const copy = { metadata: { name: "fees.once" }, spec: body.spec };
+    await askKubernetes(server.port, "POST", leasesPath.replace("default", "production"), copy);
+    expect(await runIn("production")).toEqual({ hasRun: false, reason: "done" });
+  });
+
   test("names the missing permission in a few words, the same each time", async () => {
-    const store = kubernetes(await openLeases(server.port, kubernetesTokens.app));
+    const store = kubernetes(await openLeases(server.port, kubernetesTokens.app), inDefault);
     const read = (): Promise<unknown> => store.read("cron", never()).catch(String);
     const [first, second] = [await read(), await read()];
     expect(first).toMatch(/^.*403 .*cannot get resource "leases".*\nAllow get, create and update[^\n]*$/);
@@ -121,19 +139,19 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
 
   test("refuses what a Lease cannot hold", async () => {
     for (const name of ["sendInvoices", "..", "a/b", "a".repeat(254)]) {
-      await expect(kubernetes(api).read(name, never())).rejects.toThrow(/takes no Lease with the name/);
+      await expect(kubernetes(api, inDefault).read(name, never())).rejects.toThrow(/takes no Lease with the name/);
     }
     const late = { ...record, epoch: 2 ** 31 + 1 };
-    await expect(kubernetes(api).write("late", late, null, never())).rejects.toThrow(/firstEpoch/);
-    expect(() => kubernetes(api, { namespace: "" })).toThrow(/namespace is ""/);
-    expect(() => kubernetes({} as never)).toThrow(/CoordinationV1Api/);
+    await expect(kubernetes(api, inDefault).write("late", late, null, never())).rejects.toThrow(/firstEpoch/);
+    expect(() => kubernetes(api, { namespace: "Shop" })).toThrow(/namespace is "Shop"/);
+    expect(() => kubernetes({} as never, inDefault)).toThrow(/CoordinationV1Api/);
   });
 
   test("closes the socket of a request that is given up", async () => {
     const silent = createServer().listen(0, "127.0.0.1");
     onTestFinished(() => void silent.close());
     await once(silent, "listening");
-    const store = kubernetes(await openLeases((silent.address() as { port: number }).port));
+    const store = kubernetes(await openLeases((silent.address() as { port: number }).port), inDefault);
     const controller = new AbortController();
     const reading = store.read("cron", controller.signal).catch(() => "given up");
     const [socket] = (await once(silent, "connection")) as [Socket];

@@ -92,6 +92,7 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", ()
       ZOOKEEPER_ADDRESSES: `127.0.0.1:${zooKeeper}`,
       DATABASE_FILE: join(directory.path, "data"),
       KUBECONFIG: kubeconfig,
+      POD_NAMESPACE: "default",
       MYSQL_URL: `mysql://root@127.0.0.1:${mysql}/test`,
       MONGODB_URL: `mongodb://127.0.0.1:${mongodb}/test`,
       AZURE_STORAGE_CONNECTION_STRING: `DefaultEndpointsProtocol=http;AccountName=${name};AccountKey=${key};BlobEndpoint=http://127.0.0.1:${azurite}/${name}`,

@@ -1,6 +1,7 @@
 import { HostError } from "../../../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
 import { LastSeen } from "../../last-seen.ts";
+import { showName } from "../../secrets.ts";
 import type { ElectionRecord, Store, StoredRecord } from "../../store.ts";
 import { findWatch } from "./kubernetes-releases.ts";
 import { describeKubernetesError, sendRequest } from "./kubernetes-request.ts";
@@ -31,8 +32,8 @@ export interface KubernetesLeases {
 
 /** The options for Kubernetes. */
 export interface KubernetesOptions {
-  /** The namespace: `default` by default. */
-  readonly namespace?: string;
+  /** The namespace of the Leases: usually that of your pods, so that each deployment has its own elections and jobs. */
+  readonly namespace: string;
 }
 
 /**
@@ -50,14 +51,11 @@ export interface KubernetesOptions {
  *
  * @throws HostError `option` if the client or an option is wrong
  */
-export function kubernetes(api: KubernetesLeases, options: KubernetesOptions = {}): Store {
+export function kubernetes(api: KubernetesLeases, options: KubernetesOptions): Store {
   const verbs = ["readNamespacedLease", "createNamespacedLease", "replaceNamespacedLease"];
   checkClient("kubernetes", api, verbs, "Give config.makeApiClient(CoordinationV1Api) of @kubernetes/client-node.");
-  const { namespace = "default" } = readAdapterOptions("kubernetes", options, { namespace: "string" });
-  if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
-    const remedy = "Give up to 63 lower-case letters, digits and hyphens.";
-    throw new HostError("option", `kubernetes: namespace is ${JSON.stringify(namespace)}\n${remedy}`);
-  }
+  const { namespace } = readAdapterOptions("kubernetes", options ?? {}, { namespace: "string" });
+  checkNamespace(namespace);
   const seen = new LastSeen<KubernetesLease>();
   const call = async (verb: keyof KubernetesLeases, request: object, signal: AbortSignal): Promise<StoredRecord> => {
     const lease = await sendRequest(api, signal, (given) => (api as Calls)[verb]({ ...request, namespace }, given));
@@ -103,6 +101,22 @@ type Calls = Record<
   keyof KubernetesLeases,
   { call(request: object, options?: object): Promise<KubernetesLease> }["call"]
 >;
+
+/**
+ * No default is safe. In one for all, staging and production share their jobs. In that of the pod, a process would not
+ * meet those that run without the option, or a command from another machine.
+ */
+function checkNamespace(namespace: string | undefined): void {
+  if (namespace === undefined || namespace === "") {
+    const cause = "namespace is missing, and staging and production must not share one by accident";
+    const remedy =
+      'Give the namespace of your pods. If processes have run without this option, their Leases are in "default": give that to keep them, or stop all processes and copy the Leases.';
+    throw new HostError("option", `kubernetes: ${cause}\n${remedy}`);
+  }
+  if (/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) return;
+  const remedy = "Give up to 63 lower-case letters, digits and hyphens.";
+  throw new HostError("option", `kubernetes: namespace is ${showName(namespace)}\n${remedy}`);
+}
 
 /** The name of a Lease is a DNS subdomain. Any other text could also change the path of a request. */
 function checkName(name: string): string {

@@ -15,6 +15,7 @@ export async function openLeases(port: number, token?: string, host?: string): P
   return config.makeApiClient(CoordinationV1Api);
 }
 
+export const inDefault = { namespace: "default" } as const;
 export const leasesPath = "/apis/coordination.k8s.io/v1/namespaces/default/leases";
 const rbacPath = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
 
@@ -25,7 +26,7 @@ export const kubernetesKinds: readonly StoreKind[] = [
     serve: startKubernetes,
     tickMs: 300,
     open: async (port, _directory, host) => ({
-      store: kubernetes(await openLeases(port, undefined, host)),
+      store: kubernetes(await openLeases(port, undefined, host), inDefault),
       close: async () => {},
     }),
     remove: (port, _directory, election) => askKubernetes(port, "DELETE", `${leasesPath}/${election}`),
@@ -50,7 +51,11 @@ export const kubernetesKinds: readonly StoreKind[] = [
           roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "elect" },
           subjects: [{ kind: "ServiceAccount", name: "app", namespace: "default" }],
         });
-      return { store: kubernetes(await openLeases(port, kubernetesTokens.app)), close: async () => {}, repair };
+      return {
+        store: kubernetes(await openLeases(port, kubernetesTokens.app), inDefault),
+        close: async () => {},
+        repair,
+      };
     },
   },
 ];
