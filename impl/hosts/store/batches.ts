@@ -1,13 +1,15 @@
 /** Gathers the requests of many elections, so that their number does not decide the number of round trips. */
+import { readAdapterOptions } from "./adapter.ts";
 import { BatchQueue, isError, type Request } from "./batch-queue.ts";
 import type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
 import { type Store, ticksOfRequests } from "./store.ts";
 
 /** Makes a store from one that works in batches. Create it once, and give it to all elections. */
 export function gatherRequests(store: BatchStore, options: BatchOptions = {}): Store {
+  const known = readAdapterOptions("gatherRequests", options, { size: "number", timeoutMs: "number" });
   return gatherParts(
     () => "",
-    () => [store, options],
+    () => [store, known],
   );
 }
 
