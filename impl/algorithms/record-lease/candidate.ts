@@ -48,12 +48,16 @@ export function forget({ epoch }: RecordWatching): Step<RecordLease> {
  * A record that has gone back to an earlier epoch, or was deleted, says nothing about the holder that
  * this process has seen. So it is watched for a lease, even if it is free.
  */
-export function consider(cell: Cell, state: RecordReading | RecordWatching, record: LeaseRecord): Step<RecordLease> {
+export function consider(
+  cell: Cell,
+  state: RecordReading | RecordWatching,
+  { record, leastEpoch = 0 }: Message<"record">,
+): Step<RecordLease> {
   const epoch = state.epoch === null ? record.epoch : Math.max(state.epoch, record.epoch);
   const isUnchanged = state.role === "watching" && isSame(state.seen, record);
   const isInDoubt = state.role === "watching" && (isUnchanged || record.epoch < state.seen.epoch);
   if ((record.holder === null && !isInDoubt) || (isUnchanged && state.isOver === true)) {
-    return take(cell, { role: "taking", epoch: epoch + 1, seen: record });
+    return take(cell, { role: "taking", epoch: Math.max(epoch + 1, leastEpoch), seen: record });
   }
   if (isUnchanged) return [state];
   // The record has changed, so the lease runs from now on, by this process's clock.
@@ -81,10 +85,11 @@ export function lead(cell: Cell, state: RecordTaking, { over, record }: Message<
  * The write was refused. If the record contains this very write, its answer was lost: the process
  * renews the lease, and leads when the renewal is answered. Otherwise another process was faster.
  */
-export function yieldTo(cell: Cell, state: RecordTaking, record: LeaseRecord): Step<RecordLease> {
+export function yieldTo(cell: Cell, state: RecordTaking, answer: Message<"record">): Step<RecordLease> {
+  const { record } = answer;
   if (isSame(record, state.seen)) return [state];
   if (record.epoch === state.epoch && record.holder === cell.self) return take(cell, { ...state, seen: record });
-  return consider(cell, { ...state, role: "watching" }, record);
+  return consider(cell, { ...state, role: "watching" }, answer);
 }
 
 function reads({ processes }: Cell): readonly Effect<RecordLease>[] {

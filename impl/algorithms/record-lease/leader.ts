@@ -16,6 +16,7 @@ import { isSame } from "./store.ts";
 
 type Cell = Cluster<RecordLease>;
 type Leader = RecordHolding | RecordRenewing;
+type Shown = RecordLeaseMessage & { readonly type: "record" };
 type Written = RecordLeaseMessage & { readonly type: "written" };
 
 /** Writes the record again. The current tenure continues until the answer arrives. */
@@ -42,11 +43,12 @@ export function keep(state: RecordRenewing, { over, record }: Written): Step<Rec
  * The write was refused. If this process still holds the lease, an earlier write succeeded and its
  * answer was lost, so it writes over that one. Otherwise it stops leading.
  */
-export function yieldLead(cell: Cell, state: RecordRenewing, record: LeaseRecord): Step<RecordLease> {
+export function yieldLead(cell: Cell, state: RecordRenewing, answer: Shown): Step<RecordLease> {
   const { seen } = state;
+  const { record } = answer;
   if (isSame(record, seen)) return [state];
   if (record.epoch === seen.epoch && record.holder === cell.self) return renew(cell, { ...state, seen: record });
-  const [next, ...effects] = consider(cell, { role: "reading", epoch: seen.epoch }, record);
+  const [next, ...effects] = consider(cell, { role: "reading", epoch: seen.epoch }, answer);
   return [next, cancelTimer("extension"), ...effects];
 }
 

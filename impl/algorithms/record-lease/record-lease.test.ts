@@ -58,6 +58,19 @@ const free = record(4, 8, null);
 const mine = record(5, 0, 2);
 const renewed = record(5, 1, 2);
 
+describe.each<[string, RecordLeaseState, LeaseRecord, number]>([
+  ["has just started", { role: "reading", epoch: null }, free, 5],
+  ["has seen a later epoch", { role: "reading", epoch: 8 }, free, 9],
+  ["has waited for a lease", { role: "watching", epoch: 4, seen: theirs, isOver: true }, theirs, 5],
+  ["has lost a race to a leader that has resigned", { role: "taking", epoch: 4, seen: record(3, 0, null) }, free, 5],
+  ["leads, and finds that the record has gone back", { role: "renewing", seen: mine }, free, 6],
+])("a process that %s", (_, before, seen, counted) => {
+  test.each([0, counted - 1, counted, counted + 1, 1_000])("takes no epoch below a leastEpoch of %i", (leastEpoch) => {
+    const [after] = recordLease.step(cluster(2), before, receive(1, { type: "record", record: seen, leastEpoch }));
+    expect(after).toEqual({ role: "taking", epoch: leastEpoch > counted ? leastEpoch : counted, seen });
+  });
+});
+
 describe("the store", () => {
   const store = (kept: LeaseRecord): RecordLeaseState => ({ role: "store", ...kept });
   const write = (over: LeaseRecord, epoch: number, holder: ProcessId | null): Event<RecordLease> =>

@@ -4,7 +4,7 @@
  *
  * *Idea.* The first process of the cluster is the store. It keeps one record, and accepts a write
  * only if the record has not changed since the writer read it. The others are candidates. A
- * candidate writes itself into the record with the next epoch, and then writes it again and again
+ * candidate writes itself into the record with a higher epoch, and then writes it again and again
  * as long as it wants to lead. The others read the record. One of them takes it if it has not
  * changed for the duration of a lease.
  *
@@ -19,6 +19,10 @@
  *
  * *Lost records.* If the record is deleted or goes back to an earlier epoch, a candidate that has seen
  * the later one waits for a lease. The holder takes the record again, in a new epoch.
+ *
+ * *Jumps.* A host may add `leastEpoch` to each record that it has read, for example from its clock. A
+ * candidate that takes this record skips all lower epochs, which the store may have used and lost. No
+ * claim depends on that number, so the clock may be wrong.
  *
  * *Wake-ups.* A store may say that the lease was given back. A candidate then only reads early, so a
  * wake-up may be lost, late, repeated or false.
@@ -100,7 +104,7 @@ function stepAsWatcher(
 ): Step<RecordLease> {
   return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
     .with([idle, timeout("beat")], ([candidate]) => read(cell, candidate))
-    .with([idle, arrival("record")], ([candidate, { message }]) => consider(cell, candidate, message.record))
+    .with([idle, arrival("record")], ([candidate, { message }]) => consider(cell, candidate, message))
     .with([reading, { type: "start" }], ([candidate]) => read(cell, candidate))
     .with([watching, timeout("lease")], ([candidate]) => runOut(cell, candidate))
     .with([watching, timeout("memory")], ([candidate]) => forget(candidate))
@@ -116,7 +120,7 @@ function stepAsTaker(
 ): Step<RecordLease> {
   return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
     .with([taking, arrival("written")], ([candidate, { message }]) => lead(cell, candidate, message))
-    .with([taking, arrival("record")], ([candidate, { message }]) => yieldTo(cell, candidate, message.record))
+    .with([taking, arrival("record")], ([candidate, { message }]) => yieldTo(cell, candidate, message))
     .with([taking, timeout("beat")], ([candidate]) => takeAgain(cell, candidate))
     .with([taking, timeout("tenure")], ([candidate]) => runOut(cell, candidate))
     .otherwise(() => [state]);
@@ -131,7 +135,7 @@ function stepAsLeader(
     .with([holding, timeout("beat")], ([leader]) => renew(cell, leader))
     .with([renewing, timeout("beat")], ([leader]) => renewAgain(cell, leader))
     .with([renewing, arrival("written")], ([leader, { message }]) => keep(leader, message))
-    .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message.record))
+    .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message))
     .with([leading, timeout("tenure")], ([leader]) => stop(cell, leader))
     .with([leading, timeout("extension")], ([leader]) => stop(cell, leader))
     .with([leading, asked("gone")], ([leader]) => (cell.parameters.disconnects ? stop(cell, leader) : [state]))

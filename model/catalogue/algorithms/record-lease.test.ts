@@ -2,8 +2,10 @@
 /** What the lease over a record needs from its store: versions that stay unique, and a record that stays. */
 import { expect, test } from "vitest";
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
+import { withJumps } from "../../../proofs/inductive/record-lease/jumps.ts";
 import type { RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";
-import { always } from "../../../spec/claim.ts";
+import { always, sometimes } from "../../../spec/claim.ts";
+import { send } from "../../../spec/effect.ts";
 import type { History } from "../../../spec/history.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import { leads } from "../../../spec/world.ts";
@@ -74,4 +76,37 @@ test.each([
   const check = (protocol: Protocol<RecordLease>): string | undefined =>
     explore({ ...recordLeaseModel, protocol, claims: [witnessesWait] }, scenario).verdicts[0]?.verdict;
   expect([check(recordLeaseModel.protocol), check(hasty)]).toEqual(["holds", "violated"]);
+});
+
+/** Takes the epoch of its clock, even if the record has passed that. */
+const credulous: Protocol<RecordLease> = {
+  ...recordLeaseModel.protocol,
+  step(cluster, state, event) {
+    if (event.type !== "receive" || event.message.type !== "record" || event.message.leastEpoch === undefined) {
+      return recordLeaseModel.protocol.step(cluster, state, event);
+    }
+    const { record, leastEpoch } = event.message;
+    if (state.role !== "reading" || record.holder !== null) return [state];
+    const write = { type: "write", over: record, epoch: leastEpoch, holder: cluster.self } as const;
+    return [{ role: "taking", epoch: leastEpoch, seen: record }, send(1, write)];
+  },
+};
+
+test.each([
+  ["no fault", {}],
+  ["a crash of a candidate", { crashes: 1, crashing: [2] }],
+])("With clocks that are behind or ahead, and %s, every claim holds up to the epoch 4", (_what, fault) => {
+  const claims = recordLeaseModel.claims.filter(({ kind }) => kind !== "sometimes");
+  const jump = sometimes<RecordLease>("a leader has skipped an epoch", ({ processes }) =>
+    processes.some((view) => leads(view) && view.leadership.epoch === 3),
+  );
+  const scenario = { ...calmScenario, ...fault, requests: 2, bounds: { epoch: 4 } };
+  const listBroken = (protocol: Protocol<RecordLease>): readonly string[] => {
+    const requests = () => [{ type: "resign" } as const];
+    const model = withJumps({ ...recordLeaseModel, protocol, requests, claims: [...claims, jump] }, [0, 3]);
+    const { verdicts } = explore(model, scenario);
+    return verdicts.filter(({ verdict }) => !verdict.startsWith("holds")).map(({ claim }) => claim);
+  };
+  expect(listBroken(recordLeaseModel.protocol)).toEqual([]);
+  expect(listBroken(credulous)).toContain("one leader per epoch");
 });

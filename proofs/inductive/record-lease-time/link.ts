@@ -3,6 +3,7 @@ import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
 import type { RecordLease, RecordStamp } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import { below, type Fact, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { forEver, until } from "../lease-time/link.ts";
+import { withJumps } from "../record-lease/jumps.ts";
 import { generateRecord, listRecords } from "../record-lease/link.ts";
 import { recordLeaseInTime } from "./proof.ts";
 
@@ -13,7 +14,7 @@ const versions = 1024;
 export const recordLeaseInTimeLink: Link<RecordLease> = {
   specification: recordLeaseInTime,
   ids: "any",
-  model: recordLeaseModel,
+  model: withJumps(recordLeaseModel, [2]),
   network: { network: "fifo", timing: "timely" },
   sizes: ({ bounds }) => ({
     tick: forEver + 1,

@@ -2,18 +2,22 @@ import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts
 import type { LeaseRecord, RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import { below, type Dice, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { generateHolder } from "../lease/link.ts";
+import { withJumps } from "./jumps.ts";
 import { recordLease } from "./proof.ts";
 
 /** The lease over a record, as the proof sees it. Two versions keep the exhaustive comparison small. */
 export const recordLeaseLink: Link<RecordLease> = {
   specification: recordLease,
   ids: "any",
-  model: {
-    ...recordLeaseModel,
-    parameters: { versions: 2 },
-    requests: (process, { processes }) =>
-      process === processes[0] ? [] : [{ type: "resign" }, { type: "wake" }, { type: "gone" }],
-  },
+  model: withJumps(
+    {
+      ...recordLeaseModel,
+      parameters: { versions: 2 },
+      requests: (process, { processes }) =>
+        process === processes[0] ? [] : [{ type: "resign" }, { type: "wake" }, { type: "gone" }],
+    },
+    [2, 5],
+  ),
   sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! + 1 }),
   lasting: ["asked", "written"],
   generate(processes, dice) {

@@ -101,6 +101,8 @@ export type RecordLeaseMessage =
       /** The record as it is: answers `read`, and a `write` that was refused. */
       readonly type: "record";
       readonly record: LeaseRecord;
+      /** A candidate that takes this record does so in this epoch or a later one. Its host adds this from the clock. */
+      readonly leastEpoch?: number;
     }
   | {
       /** The write over `over` was done, and this is the record now. */

@@ -94,7 +94,7 @@ export const recordLease: Lessons = {
     change: {
       suppose: "Suppose that a candidate takes the record without raising its epoch.",
       in: "consider",
-      replace: ["epoch: epoch + 1", "epoch"],
+      replace: ["Math.max(epoch + 1, leastEpoch)", "epoch"],
       entry: "record-lease, paused process",
       story:
         "Process 2 takes the record in epoch 0 and is paused. After a lease, process 3 takes the record, also in epoch 0. The store now names process 3 as the leader of this epoch, and process 2 names itself.",
