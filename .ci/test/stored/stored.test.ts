@@ -25,6 +25,7 @@ import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { isRaftMessage } from "../../../impl/algorithms/raft/index.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { createTabElector } from "../../../impl/hosts/browser/index.ts";
+import { epochAt } from "../../../impl/hosts/first-epoch.ts";
 import { createElector, type Elector } from "../../../impl/hosts/node/index.ts";
 import { pageWith } from "../../../impl/hosts/test/page.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
@@ -103,7 +104,7 @@ test("a tab finds the register as it was: its numbers, who leads, and until when
   // The lease of tab 3 had one second left of two minutes: soon the next epoch begins.
   await vi.advanceTimersByTimeAsync(5000);
   expect(errors).toEqual([]);
-  expect(tab.reign?.epoch).toBe(3);
+  expect(tab.reign?.epoch).toBeGreaterThanOrEqual(epochAt(end));
 });
 
 test("a later part of a log is validated without the earlier ones, and the output says so", async () => {

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
+import { epochAt } from "../first-epoch.ts";
 import { attend, emptyRegister, enrol, grantorId, type Register } from "./register.ts";
 
 const ask: LeaseMessage = { type: "ask", gone: null };
@@ -38,6 +39,20 @@ describe("The grantor in a record", () => {
     };
     const [before, after] = [Date.UTC(2026, 0, 1), Date.UTC(2026, 0, 2)].map(epochOf);
     expect(after! - before!).toBe(4 * 24 * 60 * 60);
+  });
+
+  test("gives each new lease the clock's epoch, and leaves that of a running lease alone", () => {
+    const at = Date.UTC(2026, 0, 1);
+    const epoch = epochAt(at);
+    const { register, answers } = later(empty, 2, ask, at);
+    expect(answers).toEqual([{ type: "granted", epoch }]);
+    const refused = later(register, 3, ask, at + 1000);
+    expect(refused.answers).toEqual([{ type: "refused", epoch, holder: 2 }]);
+    expect(later(refused.register, 2, { type: "renew", epoch }, at + 2000).answers).toEqual(answers);
+    expect(later(register, 3, { type: "ask", gone: 2 }, at + 1000).answers).toEqual([
+      { type: "granted", epoch: epoch + 4 },
+    ]);
+    expect(later(register, 3, ask, Date.UTC(2099, 0)).answers).toEqual([{ type: "granted", epoch: epoch + 1 }]);
   });
 
   test("grants a lease that was given back at once", () => {

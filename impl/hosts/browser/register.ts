@@ -10,7 +10,8 @@ import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabul
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { leaseEpochs } from "../../algorithms/lease/epochs.ts";
-import { epochAt, raised } from "../first-epoch.ts";
+import { findLeastEpoch } from "../clock-epochs.ts";
+import { raised } from "../first-epoch.ts";
 import { boot, type Command, feed, type Hosted, type Input, type Turn } from "../interpreter.ts";
 import { mostTicks } from "../runner.ts";
 
@@ -46,7 +47,7 @@ export interface Errand {
  * @param at - in milliseconds since 1970
  */
 export function emptyRegister(protocol: Protocol<Lease>, at: number): Register {
-  const durable = raised({ protocol, epochs: leaseEpochs }, grantor, undefined, epochAt(at));
+  const durable = raised({ protocol, epochs: leaseEpochs }, grantor, undefined, findLeastEpoch(at));
   const [hosted, ...commands] =
     durable === undefined ? boot(protocol, grantor, 1) : boot(protocol, grantor, 1, durable);
   return commands.reduce<Register>((register, command) => carriedOut(protocol, register, command, 0, 1).register, {
@@ -62,12 +63,22 @@ export function enrol(register: Register): Register {
   return { ...register, tab: register.tab + 1 };
 }
 
-/** Lets the grantor handle a message. If the lease has run out, it ends first. Returns the answers to the sender. */
-export function attend(
-  protocol: Protocol<Lease>,
-  before: Register,
-  { from, message, at, tickMs }: Errand,
-): { readonly register: Register; readonly answers: readonly LeaseMessage[] } {
+/**
+ * Lets the grantor handle a message, and returns the answers to the sender. The record may come from the backup of a
+ * profile, so a new lease has at least the clock's epoch. A lease that goes on keeps its epoch.
+ */
+export function attend(protocol: Protocol<Lease>, before: Register, errand: Errand): Attended {
+  const counted = handle(protocol, before, errand);
+  const grant = counted.answers.find((answer) => answer.type === "granted");
+  if (errand.message.type !== "ask" || grant === undefined) return counted;
+  const by = findLeastEpoch(errand.at) - grant.epoch;
+  if (by <= 0) return counted;
+  const state = leaseEpochs.state(before.hosted.state, (epoch) => epoch + by, grantor.processes.length);
+  return handle(protocol, { ...before, hosted: { ...before.hosted, state } }, errand);
+}
+
+/** If the lease has run out, it ends before the message arrives. */
+function handle(protocol: Protocol<Lease>, before: Register, { from, message, at, tickMs }: Errand): Attended {
   const timed = withoutLeap(before, at);
   const ring = timed.lease !== null && at >= timed.lease.until;
   const inputs: readonly Input<Lease>[] = [

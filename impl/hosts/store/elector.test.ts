@@ -210,7 +210,7 @@ describe("an elector over a store", () => {
   test("respects the longer lease of another program", async () => {
     const store = new Memory();
     store.record = { epoch: 3, holder: "a program with patience", leaseMs: 20 * tickMs, version: "v0" };
-    const elector = await join(store);
+    const elector = await join(store, { firstEpoch: 1 });
     await pass(19);
     expect(elector.reign).toBeNull();
     await pass(3);

@@ -9,8 +9,8 @@ import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { recordLease } from "../../algorithms/record-lease/record-lease.ts";
 import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
+import { watchClock } from "../clock-epochs.ts";
 import { Closable } from "../closable.ts";
-import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
 import type { CallOptions, ElectionEvents, Leader, Participant, ReignWithEpoch, Work } from "../participant.ts";
@@ -45,6 +45,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
   readonly #clock = new Clock(hostTime);
   readonly #meter = new Meter(hostTime.steadyMs);
   readonly #cluster: Cluster<RecordLease>;
+  readonly #findLeastEpoch: () => number;
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
   #leadership: Leadership = { leader: null };
@@ -81,6 +82,8 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const { store, name, label, grace, tickMs, onWarning } = this.#options;
     const onError = this.#meter.count(this.#options.onError);
     this.#hasOwnLabel = options.label !== undefined && options.label !== null;
+    const { firstEpoch } = this.#options;
+    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(onWarning) : () => firstEpoch;
     this.identity = identityOf(label, naming);
     this.#id = numberOf(this.identity);
     const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };
@@ -268,8 +271,9 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const { state } = this.#runner.hosted!;
     // A record that has gone back has no epoch that is worth telling.
     const isInDoubt = state.role === "watching" && state.seen.holder === null && this.#questions.hasGoneBack;
-    this.#leadership =
-      this.#hasPassed || isInDoubt ? { leader: null } : this.#protocol.leadership(this.#cluster, state);
+    // Nor has an attempt: the process that wins may have a slower clock, and so a lower epoch.
+    const hasNoEpoch = this.#hasPassed || isInDoubt || state.role === "taking";
+    this.#leadership = hasNoEpoch ? { leader: null } : this.#protocol.leadership(this.#cluster, state);
     this.#wakeUps.listen(this.#options.wakeUps && !this.#abstains && this.#leadership.leader !== this.#id);
     const isOver = state.role === "watching" && state.isOver === true;
     const [before, after] = [this.#told, isOver ? { leader: null } : this.#leadership];
@@ -416,7 +420,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const yieldsTurn = this.#lifecycle.hasFailed && !hadPassed;
     this.#hasPassed = (this.#abstains || this.#isResting || yieldsTurn) && this.#wouldTake(seen);
     // For the algorithm, the answer is then lost.
-    if (!this.#hasPassed) this.#deliver({ type: "record", record: seen });
+    if (!this.#hasPassed) this.#deliver({ type: "record", record: seen, leastEpoch: this.#findLeastEpoch() });
     this.#tell();
   }
 
@@ -455,23 +459,12 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
    * process that has seen another.
    */
   #recordOf(stored: StoredRecord | null): LeaseRecord {
-    const { state } = this.#runner.hosted!;
     const { epoch, version, holder, leaseMs } = stored ?? { epoch: 0, version: none, holder: null, leaseMs: 0 };
     if (holder !== this.#holder) this.#holderId = holder === null ? null : numberOf(holder);
     this.#holder = holder;
     // The holder that the store has forgotten may have asked for a long lease.
     this.#leaseMs = this.#questions.hasGoneBack ? Math.max(leaseMs, this.#leaseMs) : leaseMs;
-    const { firstEpoch } = this.#options;
-    const number = this.#holderId;
-    const least = stored === null ? 0 : (firstEpoch ?? 1) - 1;
-    const plain = { epoch: Math.max(epoch, least), version, holder: number };
-    const seen = "seen" in state ? state.seen : null;
-    const record = seen?.version === version && seen.holder === number && seen.epoch > plain.epoch ? seen : plain;
-    // An epoch so far below the clock was counted from 0, by a program that has created the record.
-    const isCreatedAgain = this.#options.store.othersCreateRecords === true && epoch < epochAt(Date.now()) / 2;
-    if (!(stored === null || isCreatedAgain || this.#questions.hasGoneBack) || !this.#wouldTake(record)) return record;
-    // The lost record may have had epochs that this process has not seen. The clock gives a later one.
-    return { epoch: Math.max(record.epoch, (firstEpoch ?? epochAt(Date.now())) - 1), version, holder: null };
+    return { epoch, version, holder: this.#holderId };
   }
 }
 

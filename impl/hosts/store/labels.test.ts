@@ -14,7 +14,7 @@ afterEach(() => void vi.useRealTimers());
 test("A process does not name its dead predecessor, even after a late write and a request to resign", async () => {
   const store = new Memory();
   store.record = { epoch: 5, holder: identityOf("here", nodeNaming), leaseMs: 600, version: "first" };
-  const elector = await createStoreElector({ ...common, store, label: "here" });
+  const elector = await createStoreElector({ ...common, store, label: "here", firstEpoch: 1 });
   const call = elector.withLeader((leader) => leader);
   store.record = { ...store.record, version: "late" };
   for (let tick = 0; elector.reign === null && tick < 20; tick++) {

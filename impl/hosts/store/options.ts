@@ -41,12 +41,9 @@ export interface StoreElectorOptions extends WarningOptions {
    */
   readonly label?: string;
   /**
-   * The lowest epoch in which this process may lead: a whole number from 1 to 2^53 - 1.
-   *
-   * @remarks
-   * Epochs continue from the record. If there is none, they start with `firstEpoch`, or by default
-   * with a number from the clock, so that they grow even after the record was lost.
-   * @defaultValue from the record, or from the clock if there is no record
+   * In place of the clock: the lowest epoch in which this process may lead, a whole number from 1 to 2^53 - 1. Epochs
+   * are then counted from the record, so they can repeat after the restore of a backup.
+   * @defaultValue each new epoch is at least the clock's
    */
   readonly firstEpoch?: number;
   /**

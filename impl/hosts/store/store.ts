@@ -67,11 +67,6 @@ export interface Store {
    * elections of a process then ask at the same moment of a tick.
    */
   readonly gathersRequests?: boolean;
-  /**
-   * Whether other programs create a missing record with a low epoch, as client-go does. A process that takes
-   * such a record continues with an epoch from the clock.
-   */
-  readonly othersCreateRecords?: boolean;
   /** Risks that the store has noticed, and that do not stop an election. Each goes to one `onWarning`, once. */
   readonly warnings?: readonly Error[];
   /** Each elector or observer calls this once when it starts, so that a store can count its users. */

@@ -1,6 +1,6 @@
 /**
- * The highest epoch that this process has seen of each job. It outlasts a call, so that the next call notices a store
- * that has returned to a snapshot, and does not use an epoch again.
+ * The highest epoch that this process has seen of each job. A job that runs more than four times a second is ahead of
+ * the clock. If its store goes back, only this keeps the next call from using an epoch again.
  */
 import { findSharedPlace, type SharedPlace } from "../adapter.ts";
 import type { Store } from "../store.ts";

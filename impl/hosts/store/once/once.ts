@@ -26,10 +26,8 @@ export interface Call extends Schedule {
   /** No other call has this name. */
   readonly runner: string;
   readonly takesOver: boolean;
-  /** The epoch if there is no record, or if that has gone back. */
-  readonly firstEpoch: number;
-  /** The highest epoch of this job that its process has seen. */
-  readonly knownEpoch?: number;
+  /** The run has at least this epoch, since the store may have lost higher ones than that of the record. */
+  readonly leastEpoch: number;
 }
 
 export interface Once {
@@ -159,14 +157,10 @@ function consider(call: Call, record: StoredJob | null): OnceStep {
   return [{ ...newOnce, seen: record }, { type: "watch" }];
 }
 
-/** The next epoch. A record that has gone back may have had later epochs than the known one, so the clock gives it. */
-export function chooseEpoch(record: JobRecord | null, knownEpoch: number, firstEpoch: number): number {
-  return record === null || record.epoch < knownEpoch ? Math.max(firstEpoch, knownEpoch + 1) : record.epoch + 1;
-}
-
-/** Writes itself into the record, in the next epoch. */
+/** Writes itself into the record, in a higher epoch than all that it knows. */
 function take(call: Call, seen: StoredJob | null, lostEpoch?: number): OnceStep {
-  const epoch = chooseEpoch(seen, Math.max(lostEpoch ?? 0, call.knownEpoch ?? 0), call.firstEpoch);
+  const last = Math.max(seen?.epoch ?? 0, lostEpoch ?? 0);
+  const epoch = Math.max(last + 1, call.leastEpoch);
   const own = { ...chooseSlot(call, seen), status: "running", runner: call.runner, epoch } as const;
   const known = { ...(seen !== null && { previous: seen }), ...(lostEpoch !== undefined && { lostEpoch }) };
   return write({ ...newOnce, phase: "taking", seen, own, ...known });

@@ -1,6 +1,7 @@
 /** `runOnce` and `askToResign` over a store in memory, on a clock that the test advances. */
 import { hostname } from "node:os";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { epochAt } from "../../first-epoch.ts";
 import { Memory } from "../../test/stores/servers/memory.ts";
 import {
   askToResign,
@@ -92,7 +93,8 @@ test("The result of a call that has not run has a reason, also in its type", asy
 test("The next slot waits for a run that lasts many leases, and has the next epoch", async () => {
   const [a, b] = [call("a", {}, () => later(100_000)), call("b", { at: at + 60_000 })];
   await pass(120);
-  expect([log, b.epoch]).toEqual([["a starts", "a ends", "b starts", "b ends"], a.epoch! + 1]);
+  expect(log).toEqual(["a starts", "a ends", "b starts", "b ends"]);
+  expect(b.epoch).toBeGreaterThan(a.epoch!);
 });
 
 test.each([
@@ -115,7 +117,8 @@ test.each([
   a.isCut = true;
   await pass(40);
   expect(log).toEqual(["a starts", "a aborts", "a ends", "b starts", "b ends"]);
-  expect([a.result, b.epoch]).toEqual(["a, aborted", a.epoch! + 1]);
+  expect(a.result).toBe("a, aborted");
+  expect(b.epoch).toBeGreaterThan(a.epoch!);
   expect(errors).toContainEqual(expect.stringMatching(/is aborted, since this run is no longer confirmed/));
   expect(warnings).toContainEqual(expect.stringMatching(/has recorded no end, and counts as dead/));
   expect(warnings).toContainEqual(expect.stringMatching(/its end may not be in the store/));
@@ -162,14 +165,18 @@ test("A record in the format of the first version is continued. Other records ar
   memory.record = { ...memory.record!, holder: "web-1" };
   const c = call("c");
   await pass(1);
-  expect([a.result, b.epoch, c.result]).toEqual(["done", 8, expect.stringMatching(/other data in its place/)]);
+  expect([a.result, b.epoch, c.result]).toEqual([
+    "done",
+    epochAt(at),
+    expect.stringMatching(/other data in its place/),
+  ]);
 });
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000];
 const untilAbort = ({ signal }: JobRun): Promise<unknown> =>
   new Promise((end) => signal.addEventListener("abort", end));
 
-test("A record in the future fails each call, until one repairs it in the next epoch", async () => {
+test("A record in the future fails each call, until one repairs it in a higher epoch", async () => {
   memory.record = { epoch: 7, holder: "done 2062-01-01T02:00:00.000Z web-1", leaseMs: 6_000, version: "old" };
   const a = call("a");
   await pass(1);
@@ -178,7 +185,7 @@ test("A record in the future fails each call, until one repairs it in the next e
   const [d, e] = [call("d"), call("e", { at: at - hourMs, repair: true })];
   await pass(1);
   expect(a.result).toMatch(/since it has run for 2062.*\n.*repair: true/);
-  expect([b.epoch, c.result, d.result, e.result]).toEqual([8, "running", "done", "too-old"]);
+  expect([b.epoch, c.result, d.result, e.result]).toEqual([epochAt(at + 1_000), "running", "done", "too-old"]);
 });
 
 test.each(
@@ -319,7 +326,7 @@ test("A run that throws is recorded as failed, and an operator can repeat it", a
   await pass(11);
   expect([b.result, c.result]).toEqual(["failed", "c"]);
   expect(warnings).toEqual([expect.stringMatching(/has failed, and is repeated/)]);
-  expect(await readLastRun(job)).toEqual({ ...failed, status: "done", epoch: a.epoch! + 1 });
+  expect(await readLastRun(job)).toEqual({ ...failed, status: "done", epoch: epochAt(at + 1_000 + 6 * hourMs) });
 });
 
 test("readLastRun throws if the store fails, or has other data", async () => {

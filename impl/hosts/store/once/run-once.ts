@@ -1,6 +1,6 @@
 /** Runs the reducer of `once.ts` over a store. */
 import { Clock, mostWaitMs } from "../../clock.ts";
-import { epochAt } from "../../first-epoch.ts";
+import { watchClock } from "../../clock-epochs.ts";
 import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { nodeNaming } from "../node-naming.ts";
@@ -132,7 +132,8 @@ class OnceRunner<Value> {
   readonly #nextSlotMs: number;
   readonly #clock = new Clock(hostTime);
   readonly #controller = new AbortController();
-  #call: Omit<Call, "firstEpoch">;
+  readonly #readClock: () => number;
+  #call: Omit<Call, "leastEpoch">;
   #turn: Turn | null = null;
   #state: Once = newOnce;
   #tenure: Tenure | null = null;
@@ -161,6 +162,7 @@ class OnceRunner<Value> {
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
     const runner = identityOf(label, nodeNaming);
     this.#call = { runner, slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
+    this.#readClock = watchClock(settings.onWarning);
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
@@ -198,8 +200,8 @@ class OnceRunner<Value> {
   /** @param tenure - that of the write whose answer this is */
   #feed(event: OnceEvent, tenure: Tenure | null = null): void {
     if ("record" in event && event.record !== null) noteEpoch(this.#settings, event.record.epoch);
-    const call = { ...this.#call, firstEpoch: epochAt(Date.now()) + 1, knownEpoch: getKnownEpoch(this.#settings) };
-    const [state, ...effects] = stepOnce(call, this.#state, event);
+    const leastEpoch = Math.max(this.#readClock(), getKnownEpoch(this.#settings) + 1);
+    const [state, ...effects] = stepOnce({ ...this.#call, leastEpoch }, this.#state, event);
     if (state.phase !== this.#state.phase || (state.phase === "waiting" && event.type === "record")) {
       this.#idleTicks = 0;
     }

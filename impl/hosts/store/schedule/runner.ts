@@ -1,5 +1,5 @@
 /** Carries out the plans of `plan.ts` over a store. The reducer of `runOnce` takes, renews and ends each run. */
-import { epochAt } from "../../first-epoch.ts";
+import { findLeastEpoch } from "../../clock-epochs.ts";
 import { hostTime } from "../../portable/time.ts";
 import {
   type AnnouncedJob,
@@ -11,8 +11,8 @@ import {
   parseJob,
   type ScheduleNotes,
 } from "../once/job-record.ts";
-import { getKnownEpoch, noteEpoch } from "../once/known-epochs.ts";
-import { chooseEpoch, type JobRecord } from "../once/once.ts";
+import { noteEpoch } from "../once/known-epochs.ts";
+import type { JobRecord } from "../once/once.ts";
 import { type OnceSettings, patienceTicks } from "../once/once-options.ts";
 import { describeOutage } from "../once/reports.ts";
 import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/run-once.ts";
@@ -215,7 +215,8 @@ export class ScheduleRunner<Value> {
     const { calendar } = this.#settings;
     // `runOnce` counts its slots from this one, and may still be called for the slot after it.
     const slot = calendar.latest(calendar.latest(next - 1) - 1);
-    const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch: epochAt(Date.now()) + 1 };
+    const epoch = Math.max(1, findLeastEpoch(Date.now()));
+    const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch };
     const announced = listAnnouncements(this.#planner, record, action, Date.now());
     const isWritten = await this.#write({ attempts: null, ...run, announced }, record?.version ?? null);
     if (!isWritten) return;
@@ -244,8 +245,7 @@ export class ScheduleRunner<Value> {
     const askedMs = hostTime.steadyMs();
     const holder = formatHolder(run, noReserve, run);
     const leaseMs = leaseTicks * this.#settings.tickMs;
-    // The epoch stays, unless the record has gone back. The next run may be that of a process that has not seen this.
-    const epoch = chooseEpoch(run, getKnownEpoch(this.#settings), epochAt(Date.now()) + 1) - 1;
+    const { epoch } = run;
     const version = await this.#questions.write({ epoch, holder, leaseMs }, over);
     if (typeof version !== "string") {
       await this.#backOff(askedMs);

@@ -1,5 +1,4 @@
 /** Reads and writes the assignment, and notices if the store has lost it. */
-import { epochAt } from "../../first-epoch.ts";
 import { HostError } from "../../portable/error.ts";
 import type { Document, Documents } from "./documents.ts";
 import { formatAssignment, parseAssignment } from "./formats.ts";
@@ -10,17 +9,17 @@ import { type Assignment, emptyAssignment } from "./reducer/vocabulary.ts";
 export class Assignments {
   readonly #records: Records;
   readonly #documents: Documents;
-  readonly #firstEpoch: number | undefined;
+  readonly #findLeastEpoch: () => number;
   #document: Document | undefined;
   /** The highest epoch that was seen. */
   #highest = 0;
   /** The assignment that was read or written last. */
   last: Assignment = emptyAssignment;
 
-  constructor(records: Records, documents: Documents, firstEpoch: number | undefined) {
+  constructor(records: Records, documents: Documents, findLeastEpoch: () => number) {
     this.#records = records;
     this.#documents = documents;
-    this.#firstEpoch = firstEpoch;
+    this.#findLeastEpoch = findLeastEpoch;
   }
 
   /** Returns `undefined` if the read has failed, and `lost`, once, if the assignment is gone or has gone back. */
@@ -32,7 +31,8 @@ export class Assignments {
     if (assignment === undefined) return this.#records.reportForeign(root);
     const isLost = assignment.epoch < this.last.epoch;
     this.#note(document, assignment);
-    if (!isLost) return { assignment, version: document.version, firstEpoch: this.#findFirstEpoch(), name: root };
+    const firstEpoch = Math.max(this.#highest + 1, this.#findLeastEpoch());
+    if (!isLost) return { assignment, version: document.version, firstEpoch, name: root };
     const cause = `the record ${JSON.stringify(root)} is gone or has gone back, so this process stops its work for a lease. A process that has not seen the record may start too early`;
     const remedy =
       "Do not delete or restore it while processes run, and let the store keep each write that it confirms.";
@@ -52,11 +52,5 @@ export class Assignments {
     this.#document = document;
     this.last = assignment;
     this.#highest = Math.max(this.#highest, assignment.epoch);
-  }
-
-  /** A lost assignment may have had epochs that this process has not seen. The clock gives a later one. */
-  #findFirstEpoch(): number {
-    const isInDoubt = this.last.epoch === 0 || this.last.epoch < this.#highest;
-    return Math.max(this.#highest + 1, this.#firstEpoch ?? (isInDoubt ? epochAt(Date.now()) : 1));
   }
 }

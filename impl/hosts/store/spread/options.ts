@@ -40,8 +40,9 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   /** The name of this process in its metrics and in the store. @defaultValue the machine's name */
   readonly label?: string;
   /**
-   * The lowest epoch in which this process works on a key: a whole number from 1 to 2^52.
-   * @defaultValue from the clock
+   * In place of the clock: the lowest epoch in which this process works on a key, a whole number from 1 to 2^52. Epochs
+   * are then counted from the record, so they can repeat after the restore of a backup.
+   * @defaultValue each new epoch is at least the clock's
    */
   readonly firstEpoch?: number;
   /** Gets errors of the store and of the work, and also `no-leader` and `work-stuck`. @defaultValue prints them */

@@ -1,5 +1,6 @@
 /** Runs the reducers of one process of `spread`, and passes the effects of each to the others and to the store. */
 import { Clock } from "../../clock.ts";
+import { watchClock } from "../../clock-epochs.ts";
 import type { ReignWithEpoch } from "../../participant.ts";
 import { hostTime } from "../../portable/time.ts";
 import type { Settings } from "../options.ts";
@@ -84,7 +85,8 @@ export class SpreadRunner {
       onRepeat: () => this.monitor.noteRepeat(),
     });
     const documents = new Documents(this.#records);
-    this.#assignments = new Assignments(this.#records, documents, firstEpoch);
+    const findLeastEpoch = firstEpoch === undefined ? watchClock(onWarning) : () => firstEpoch;
+    this.#assignments = new Assignments(this.#records, documents, findLeastEpoch);
     this.#reports = new Reports(
       this.#records,
       documents,

@@ -46,7 +46,7 @@ test.each([
   ["runDue", () => runDue({ ...service.job, onWarning() {} }, noteEpoch)],
   ["runDue with a new adapter", () => runDue({ ...service.job, store: adapt(), onWarning() {} }, noteEpoch)],
   ["runOnce", () => runOnce({ store: service.memory, name: "fees", at: Date.now() }, noteEpoch)],
-])("A later call of %s knows the epochs of the earlier calls", async (_, call) => {
+])("After a snapshot, a later call of %s has a higher epoch than the earlier calls", async (_, call) => {
   await call();
   const snapshot = service.memory.record;
   await passUntil("02T00:00");
@@ -54,7 +54,7 @@ test.each([
   service.memory.record = snapshot;
   await passUntil("03T00:00");
   await call();
-  expect(epochs[1]).toBe(epochs[0]! + 1);
+  expect(epochs[1]).toBeGreaterThan(epochs[0]!);
   expect(epochs[2]).toBeGreaterThan(epochs[1]! + 1);
 });
 

@@ -1,5 +1,5 @@
 /** What `mayLead` promises, tested with each host. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { seedRandom } from "../bus.ts";
 import { hosts } from "./hosts.ts";
 import { sleep, Timeline, whenAborted } from "./timeline.ts";
@@ -13,6 +13,8 @@ describe.each(hosts)("mayLead $name", (host) => {
     expect(time.leader).toBeUndefined();
     members[0]!.mayLead = true;
     await time.until(() => members[0]!.reign, 1_500);
+    // While the clock is behind the epochs, they are counted.
+    vi.setSystemTime(Date.now() - 3_600_000);
     for (const heir of members.slice(1).toReversed()) {
       const leader = time.leader!;
       const { epoch } = leader.reign!;

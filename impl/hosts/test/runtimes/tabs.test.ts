@@ -37,10 +37,11 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     open = await Promise.all(Array.from({ length: count }, () => tabs.tab({ name, ...setup })));
     return open;
   };
-  /** The epochs that had a leader, relative to the first one, which depends on the clock. */
+  /** The ranks of the epochs that had a leader. The epochs themselves depend on the clock. */
   const reigns = (): readonly number[] => {
     const epochs = tabs.deeds.filter(({ what }) => what === "leader").map(({ epoch }) => epoch);
-    return epochs.map((epoch) => epoch - epochs[0]! + 1);
+    const rising = [...new Set(epochs)].sort((a, b) => a - b);
+    return epochs.map((epoch) => rising.indexOf(epoch) + 1);
   };
   const others = (page: Page): Page[] => open.filter((other) => other !== page);
 

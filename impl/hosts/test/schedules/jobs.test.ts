@@ -165,7 +165,7 @@ const planted: readonly Fault[] = [
   ["a restart ignores the record", claims.settled, 1, "plan", "Math.min(announced, ownSlot)", "ownSlot"],
   ["a failure is always repeated", claims.once, 2, "plan", " && hasAttemptLeft(retry, readAttempts(last))", ""],
   ["a live run counts as dead", claims.alone, 2, "runner", "look.isExpired ?", "Date.now() >= open ?"],
-  ["a run keeps the epoch", claims.ordered, 1, "../once/once", "record.epoch + 1", "record.epoch"],
+  ["a run keeps the epoch", claims.ordered, 1, "../once/once", "last + 1, call.leastEpoch", "last, 1"],
   ["one attempt too many", claims.counted, 1, "options", "retries + 1", "retries + 2", { ...retrying, catchUp: "all" }],
   [
     "a dead attempt does not count",

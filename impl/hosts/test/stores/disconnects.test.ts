@@ -55,7 +55,7 @@ describe.skipIf(missingPostgres !== null && !mustBeThere)("allowTwoLeadersOnDisc
           await later(400);
           expect(followers[index]!.elector.reign).toBeNull();
           await leader.proxy.close();
-          expect((await election.findLeader([followers[index]!])).elector.reign!.epoch).toBe(epoch! + 1);
+          expect((await election.findLeader([followers[index]!])).elector.reign!.epoch).toBeGreaterThan(epoch!);
           await until("the old leader stops", () => leader.elector.reign === null);
         }
         expect(followers.flatMap(({ errors }) => errors)).toEqual([]);

@@ -79,6 +79,8 @@ test.skipIf(isPassedOver)(
     await end(third.port, "SIGKILL");
     start(third.port);
     const answer = await vi.waitFor(() => post(third.port), { timeout: 60_000, interval: 50 });
-    expect(answer).toBe(`200 http://127.0.0.1:${third.port} has handled order in epoch ${third.epoch + 1}`);
+    const [text, epoch] = answer.split(" in epoch ");
+    expect(text).toBe(`200 http://127.0.0.1:${third.port} has handled order`);
+    expect(Number(epoch)).toBeGreaterThan(third.epoch);
   },
 );

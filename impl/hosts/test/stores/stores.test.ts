@@ -113,7 +113,9 @@ function describeStore(kind: StoreKind): void {
         await Promise.all(stores.map((store) => call(store, 0, false)));
         expect(await call(stores[0]!, 60_000, true)).toBe("Error: down");
         for (const at of [60_000, 60_000, 0]) await call(stores[1]!, at, true);
-        expect(runs).toEqual([0, 60_000, 60_000].map((at, index) => ({ at, epoch: runs[0]!.epoch + index })));
+        expect(runs.map(({ at }) => at)).toEqual([0, 60_000, 60_000]);
+        const epochs = runs.map(({ epoch }) => epoch);
+        expect(epochs).toEqual([...new Set(epochs)].sort((a, b) => a - b));
       });
 
       rule("keeps the next slot of a schedule, for a later process to catch up", true, async (election) => {

@@ -21,6 +21,9 @@ const settings = {
   "one slot, with takeOver": { slots: [0, 1], takesOver: true, writes: 3 },
   "two slots": { slots: [0, 5], takesOver: false, writes: 3 },
   "two slots, with takeOver": { slots: [0, 5], takesOver: true, writes: 3 },
+  "two slots, the first clock ahead": { slots: [0, 5], takesOver: false, writes: 3, clocks: [9, 3] },
+  "two slots, the second clock ahead": { slots: [0, 5], takesOver: false, writes: 3, clocks: [3, 9] },
+  "one slot, with takeOver and one clock ahead": { slots: [0, 1], takesOver: true, writes: 3, clocks: [3, 9] },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings;
 
@@ -37,7 +40,8 @@ describe("every claim holds and has its witness, in as many states as the page s
       expect(exhaustive).toBe(true);
       expect(page).toContain(`| ${name} | ${settings[name].writes} | ${states.toLocaleString("en")} |`);
       // The naive checker takes several times as long.
-      if (name === "one slot") expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
+      if (name === "one slot" || "clocks" in settings[name])
+        expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
     });
   }
 });
@@ -55,7 +59,8 @@ const mistakes: readonly (readonly [name: string, setting: Name, claim: string, 
   ["a late answer starts the work", "two slots", "a run starts", "event.isLate ? see", "false ? see"],
   ["a tenure never ends", "two slots", "a run starts", '{ type: "extend" }, ...start', "...start"],
   ["a later slot does not wait", "two slots", "a run starts", 'record.status !== "running"', "true"],
-  ["the epoch stays", "two slots", "each run has", "record.epoch + 1", "record.epoch"],
+  ["the epoch stays", "two slots", "each run has", "last + 1", "Math.max(1, last)"],
+  ["the clock replaces the record", "two slots, the first clock ahead", "each run has", "last + 1", "1"],
   ["an old slot runs", "two slots", "each run has", 'place === "earlier"', "false"],
   ["a later slot is skipped", "two slots", "a call skips", 'place === "same" && (', "("],
   [

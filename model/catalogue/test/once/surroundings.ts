@@ -29,6 +29,8 @@ export interface Setting {
   readonly takesOver: boolean;
   /** How many writes the store accepts. Calls could otherwise renew, and replace each other, without end. */
   readonly writes: number;
+  /** The epoch from the clock of each call. Without it, all clocks are behind the record. */
+  readonly clocks?: readonly number[];
 }
 
 type Flight =
@@ -79,7 +81,7 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
       every: 0,
       repairsAfter: Infinity,
       takesOver,
-      firstEpoch: 1,
+      leastEpoch: setting.clocks?.[at] ?? 0,
     };
     const caller = whole.callers[at]!;
     if (caller.outcome !== null) return whole;

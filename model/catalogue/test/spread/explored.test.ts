@@ -47,6 +47,7 @@ const settings = {
     isCoarse: true,
     prefersLast: true,
   },
+  clocks: { keys: ["a", "a"], settled: 1, kinds: ["pauses", "has a clock that is ahead"], faults: 2, isCoarse: true },
   "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";
@@ -113,6 +114,14 @@ const mistakes: readonly (readonly [
     "assign",
     "owner: seat, epoch }",
     "owner: seat, epoch: 1 }",
+  ],
+  [
+    "an assignment does not jump with its keys",
+    "clocks",
+    "one owner",
+    "assign",
+    "before : { epoch, members",
+    "before : { epoch: before.epoch + 1, members",
   ],
   ["an old report frees a key", "start", "at most one", "assign", "standing.seen < epoch || ", ""],
   [

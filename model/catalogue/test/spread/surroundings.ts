@@ -67,6 +67,7 @@ export type Fault =
   | "closes"
   | "drops a key"
   | "gets no answer"
+  | "has a clock that is ahead"
   | "throws"
   | "returns"
   | "hangs";
@@ -134,6 +135,15 @@ class Turn {
     this.own.flight = null;
     this.own.found = [];
     this.#feedRound(answer);
+  }
+
+  /** The assignment that is on its way gets an epoch from the clock, far above all that exist. */
+  jump(): void {
+    const { own, whole } = this;
+    if (own.flight === null) this.ask(true);
+    if (own.flight?.type !== "assignment") return;
+    const firstEpoch = Math.max(...listEpochs(JSON.stringify(whole))) + 9;
+    own.flight = { ...own.flight, basis: { ...own.flight.basis, firstEpoch } };
   }
 
   publish(): void {
@@ -242,7 +252,7 @@ class Turn {
       case "read":
         own.flight = {
           type: "assignment",
-          basis: { assignment: whole.assignment, version, firstEpoch: 1, name: this.#name },
+          basis: { assignment: whole.assignment, version, firstEpoch: 0, name: this.#name },
         };
         return null;
       case "assignment":
@@ -283,6 +293,7 @@ const faults: Readonly<Record<Fault, (turn: Turn) => void>> = {
     turn.feed({ type: "accept", keys: turn.own.keys });
   },
   "gets no answer": (turn) => turn.ask(false),
+  "has a clock that is ahead": (turn) => turn.jump(),
   throws: (turn) => turn.strike("running", "returned", "failed"),
   returns: (turn) => turn.strike("running", "returned", "returned"),
   hangs: (turn) => turn.strike("stopping", "overdue", "overdue"),
@@ -306,18 +317,26 @@ function createProcess({ newShare, noRound }: Reducers, keys: readonly string[],
   };
 }
 
+const epochPattern = /("(?:epoch|firstEpoch|seen|version|over)":"?)(\d+)/g;
+
+/** The epochs in a state as JSON, in rising order. One below each epoch from a clock counts too, so that a jump stays one. */
+function listEpochs(text: string): readonly number[] {
+  const found = [...text.matchAll(epochPattern)].map((match) => Number(match[2]));
+  const skipped = [...text.matchAll(/"firstEpoch":([1-9]\d*)/g)].map((match) => Number(match[1]) - 1);
+  return [...new Set([0, ...found, ...skipped])].sort((a, b) => a - b);
+}
+
 /**
  * Replaces each epoch by its rank, so that keys that move without end show as a loop. The reducers only compare epochs,
  * and add 1 to the highest that they know. The version of an assignment is its epoch.
  */
 function rankEpochs(whole: Whole): Whole {
   const text = JSON.stringify(whole);
-  const pattern = /("(?:epoch|seen|version|over)":"?)(\d+)/g;
-  const epochs = [...new Set([0, ...[...text.matchAll(pattern)].map((match) => Number(match[2]))])].sort(
-    (a, b) => a - b,
-  );
+  const epochs = listEpochs(text);
   if (epochs.at(-1) === epochs.length - 1) return whole;
-  return JSON.parse(text.replace(pattern, (_, field: string, epoch: string) => field + epochs.indexOf(Number(epoch))));
+  return JSON.parse(
+    text.replace(epochPattern, (_, field: string, epoch: string) => field + epochs.indexOf(Number(epoch))),
+  );
 }
 
 export function surround(

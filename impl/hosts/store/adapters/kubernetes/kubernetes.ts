@@ -93,7 +93,7 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions): S
 
   const watch = findWatch(api, namespace);
   const watching: Partial<Store> = watch ? { watchReleases: (name, wake) => watch(checkName(name), wake) } : {};
-  return { othersCreateRecords: true, checkName, read, write, ...watching };
+  return { checkName, read, write, ...watching };
 }
 
 /** Each method also takes the options of a call. Their type differs between versions of the client. */
@@ -138,10 +138,7 @@ function recordOf({ metadata, spec }: KubernetesLease): StoredRecord {
 
 function specOf({ epoch, holder, leaseMs }: ElectionRecord, { spec }: KubernetesLease): KubernetesLease["spec"] {
   if (epoch > 2 ** 31) {
-    throw new HostError(
-      "store",
-      `a Lease cannot hold the epoch ${epoch}\nGive a firstEpoch below ${2 ** 31}. Without that option, the first epoch comes from the clock, so check the clock.`,
-    );
+    throw new HostError("store", `a Lease cannot hold the epoch ${epoch}\nGive a firstEpoch below ${2 ** 31}.`);
   }
   // The server keeps the version if nothing changes, as it would within one millisecond.
   const ms = Date.now();

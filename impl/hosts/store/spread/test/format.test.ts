@@ -12,7 +12,7 @@ test("A process reads the stored reports, waits for the stored leases, and conti
   Fleet.run(async (fleet) => {
     for (const [name, record] of Object.entries(stored))
       fleet.shelf.records.set(name, { ...record, version: "stored" });
-    await fleet.join(1, { keys: listKeys(240) });
+    await fleet.join(1, { keys: listKeys(240), firstEpoch: 70 });
     await fleet.pass(5);
     expect(fleet.shares).toEqual([0]);
     await fleet.pass(3);
