@@ -6,18 +6,23 @@ import { Memory } from "../../impl/hosts/test/stores/servers/memory.ts";
 import { importEntry } from "./packages.ts";
 import { release } from "./release.ts";
 
+/** The release also runs without `everyMs` and `toleranceMs`. */
+type Released = Omit<typeof Host, "runOnce"> & {
+  runOnce(options: Host.RunOnceFields, work: (run: Host.JobRun) => unknown): Promise<Host.RunOnceResult<unknown>>;
+};
+
 const hourMs = 3_600_000;
 const quiet = { name: "invoices", onError() {}, onWarning() {} };
 /** Only the release has this option on a schedule. */
 const takingOver = { takeOver: true };
 const today = await importEntry<typeof Host>("today", "hosts/store");
-const before = await importEntry<typeof Host>(release, "hosts/store");
+const before = await importEntry<Released>(release, "hosts/store");
 
 test(`With version ${release}, each slot runs once, and a failure of either side can be repeated`, async () => {
   const [store, runs] = [new Memory(), [] as { readonly slot: number; readonly epoch: number }[]];
   const calls = [
-    (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) => before.runOnce(options, work),
-    (options: Host.RunOnceOptions, work: (run: Host.JobRun) => void) =>
+    (options: Host.RunOnceFields, work: (run: Host.JobRun) => void) => before.runOnce(options, work),
+    (options: Host.RunOnceFields, work: (run: Host.JobRun) => void) =>
       today.runOnce({ ...options, everyMs: hourMs }, work),
   ];
   const firstMs = Date.now() - 9 * hourMs;
@@ -36,6 +41,38 @@ test(`With version ${release}, each slot runs once, and a failure of either side
   const expected = [0, 1, 2, 3, 4, 4, 5, 5].map((slot, index) => ({ slot, epoch: rising[index] }));
   assert.deepEqual(runs, expected);
   assert.match(store.record!.holder!, /^done /);
+});
+
+test(`The default of version ${release} has the same slots as toleranceMs: 30_000`, async () => {
+  const firstMs = Date.now() - hourMs;
+  for (const sides of ["old new", "new old"].map((order) => order.split(" "))) {
+    const [store, runs] = [new Memory(), [] as number[]];
+    for (const ms of [0, 30_000, 30_001, 45_000, 61_000]) {
+      const options = { ...quiet, store, at: firstMs + ms };
+      const work = (): number => runs.push(ms);
+      for (const side of sides) {
+        await (side === "old"
+          ? before.runOnce(options, work)
+          : today.runOnce({ ...options, toleranceMs: 30_000 }, work));
+      }
+    }
+    assert.deepEqual(runs, [0, 30_001, 61_000]);
+  }
+});
+
+test(`Version ${release} shares a job whose cron has lost its ?`, async ({ mock }) => {
+  mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
+  const [job, runs] = [{ ...quiet, store: new Memory() }, [] as string[]];
+  const calls = {
+    old: () => before.runDue({ ...job, cron: "0 0 3 ? * 2" }, () => runs.push("old")),
+    new: () => today.runDue({ ...job, cron: "0 0 3 * * 2" }, () => runs.push("new")),
+  };
+  const winners = ["old", "new", "old", "new"] as const;
+  for (const winner of winners) {
+    for (const call of [calls[winner], calls.old, calls.new]) await call();
+    mock.timers.setTime(Date.now() + 7 * 24 * hourMs);
+  }
+  assert.deepEqual(runs, winners);
 });
 
 test(`Version ${release} shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {

@@ -11,4 +11,10 @@ export interface Change {
   readonly after: string;
 }
 
-export const changes: readonly Change[] = [];
+export const changes: readonly Change[] = [
+  {
+    page: "docs/reference/hosts/jobs.md",
+    before: 'name: "migration-12", at: 0,',
+    after: 'name: "migration-12", at: 0, toleranceMs: 0,',
+  },
+];

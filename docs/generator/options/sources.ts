@@ -27,16 +27,19 @@ export const sources: Readonly<Record<string, Source>> = {
     links: {
       catchUp: "#if-a-slot-is-missed",
       retries: "#retry-with-backoff",
+      allowSplitSlots: "#one-name-for-each-job",
+      allowTwoRunsOnDataLoss: "#the-record",
       tickMs: "#options-of-runonce",
       signal: "#stop-long-work-for-a-deployment",
     },
   },
-  RunOnceOptions: {
+  RunOnceFields: {
     file: "impl/hosts/store/once/once-options.ts",
     links: {
       everyMs: "#everyms",
       takeOver: "#failed-and-late-calls",
       repair: "#a-wrong-time",
+      allowTwoRunsOnDataLoss: "#the-record",
       onError: "../errors.md#hosts",
     },
   },

@@ -32,7 +32,7 @@ test("The default numbers in the comments are those that the code fills in", () 
   const check = completeOptions({ leaseMs: 3000, process: () => ({ leads: () => false }) });
   const filledIn = {
     StoreElectorOptions: { ...elector, leaseMs: 6 * elector.tickMs },
-    RunOnceOptions: checkOnceOptions({ ...named, at: 0 }, () => {}),
+    RunOnceFields: checkOnceOptions({ ...named, at: 0, toleranceMs: 0 }, () => {}),
     NamedElectorOptions: checkOptions({ id: 1 }, ["1"]),
     Election: check,
     SearchOptions: { ...check, walks: [...check.walks].length },

@@ -101,12 +101,13 @@ export function shareStore<Shared extends Store>(
   const [stores, key] = [shared.get(client) ?? new Map<string, Store>(), JSON.stringify(settings)];
   const store = (stores.get(key) as Shared | undefined) ?? make();
   shared.set(client, stores.set(key, store));
-  const { watchReleases, watchDisconnects } = store;
+  const { watchReleases, watchDisconnects, findDataLoss } = store;
   return {
     ...store,
     [sharedPlace]: (election: string): SharedPlace => ({ store, name: locate(election) }),
     ...(watchReleases && { watchReleases: (election, wake) => watchReleases(locate(election), wake) }),
     ...(watchDisconnects && { watchDisconnects: (election, gone) => watchDisconnects(locate(election), gone) }),
+    ...(findDataLoss && { findDataLoss: async (election, signal) => findDataLoss(locate(election), signal) }),
     checkName: (election) => void locate(election),
     read: async (election, signal) => store.read(locate(election), signal),
     write: async (election, record, over, signal) => store.write(locate(election), record, over, signal),

@@ -67,7 +67,7 @@ export { type FenceOptions, raiseFence } from "./fence/raise-fence.ts";
 export { type MemoryStore, memoryStore } from "./memory-store.ts";
 export { createStoreObserver } from "./observer.ts";
 export { type LastRun, type NewJob, readLastRun } from "./once/last-run.ts";
-export type { RunOnceOptions } from "./once/once-options.ts";
+export type { RunOnceFields, RunOnceOptions } from "./once/once-options.ts";
 export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
 export type { ScheduledJob } from "./schedule/options.ts";

@@ -7,7 +7,7 @@ type Start = (options: StoreObserverOptions) => Promise<object>;
 const writers: readonly (readonly [string, Start])[] = [
   ["createStoreElector", createStoreElector],
   ["spread", (options) => spread({ ...options, keys: [1] }, () => {})],
-  ["runOnce", (options) => runOnce({ ...options, at: new Date(), takeOver: true }, () => {})],
+  ["runOnce", (options) => runOnce({ ...options, at: new Date(), toleranceMs: 0, takeOver: true }, () => {})],
 ];
 
 test.each(writers)("%s writes the lease of leaseMs, rounded up to whole ticks", async (_name, start) => {

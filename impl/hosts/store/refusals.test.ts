@@ -30,11 +30,13 @@ test.each([
   const refusal = { code: "option", message: expect.stringMatching(message) };
   for (const start of [createStoreElector, createStoreObserver, readLastRun])
     await expect(start({ store, name })).rejects.toMatchObject(refusal);
-  await expect(runOnce({ store, name, at: 0 }, ask)).rejects.toMatchObject(refusal);
+  await expect(runOnce({ store, name, at: 0, toleranceMs: 0 }, ask)).rejects.toMatchObject(refusal);
 });
 
 test("The name of a job that only becomes too long with its suffix", async () => {
-  await expect(runOnce({ store: leases, name: "x".repeat(250), at: 0 }, ask)).rejects.toThrow(/takes no Lease/);
+  await expect(runOnce({ store: leases, name: "x".repeat(250), at: 0, toleranceMs: 0 }, ask)).rejects.toThrow(
+    /takes no Lease/,
+  );
 });
 
 test.each([

@@ -83,7 +83,7 @@ export class Requests {
 
   /** Reads a record. Returns `undefined` if there was no answer. */
   readRecord(name: string): Promise<StoredRecord | null | undefined> {
-    return this.#ask(async (signal) => checkedRecord(name, await this.#store.read(name, signal)));
+    return this.ask(async (signal) => checkedRecord(name, await this.#store.read(name, signal)));
   }
 
   /**
@@ -98,7 +98,7 @@ export class Requests {
     over: string | null,
     written?: () => void,
   ): Promise<string | null | undefined> {
-    return this.#ask(async (signal) => {
+    return this.ask(async (signal) => {
       const version: unknown = await this.#store.write(name, record, over, signal);
       if (version === null) return null;
       if (version === over) {
@@ -135,7 +135,8 @@ export class Requests {
     this.#store.close?.();
   }
 
-  async #ask<T>(question: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+  /** Returns the answer, or `undefined` if there was none. */
+  protected async ask<T>(question: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
     if (this.#isClosed || this.#waiting.size >= this.#mostWaiting) return undefined;
     const { controller, uses } = this.#spare ?? { controller: new AbortController(), uses: 0 };
     const [{ signal }, begunMs] = [controller, hostTime.steadyMs()];

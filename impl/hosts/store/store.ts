@@ -60,6 +60,11 @@ export interface Store {
   watchDisconnects?(election: string, gone: (version: string) => void): () => void;
   /** Throws if the store can never keep a record with this name. The elector or job is then refused at once. */
   checkName?(election: string): void;
+  /**
+   * Says how the server can lose a confirmed write of this record, with the cause in one line and the remedy in a
+   * second; `null` if it cannot. A job calls this after its first read, and refuses such a server.
+   */
+  findDataLoss?(election: string, signal: AbortSignal): Promise<string | null>;
   /** The default of `tickMs`, for a store that is slow or charges for each request. */
   readonly defaultTickMs?: number;
   /**

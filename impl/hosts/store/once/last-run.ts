@@ -6,7 +6,7 @@ import { checkedOptions } from "../options.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
 import { identifySchedule, locateJob, nobody, parseJob } from "./job-record.ts";
-import type { RunOnceOptions } from "./once-options.ts";
+import type { RunOnceFields } from "./once-options.ts";
 
 /** The latest run of a job. */
 export interface LastRun {
@@ -51,11 +51,11 @@ export interface NewJob extends Omit<LastRun, "status"> {
  * ```
  */
 export function readLastRun(
-  job: Pick<RunOnceOptions, "store" | "name"> & { readonly cron: string; readonly timeZone?: string },
+  job: Pick<RunOnceFields, "store" | "name"> & { readonly cron: string; readonly timeZone?: string },
 ): Promise<LastRun | NewJob | null>;
 /** Without `cron`, the answer is `null` until the job has run. */
-export function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | null>;
-export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | NewJob | null> {
+export function readLastRun(options: Pick<RunOnceFields, "store" | "name">): Promise<LastRun | null>;
+export async function readLastRun(options: Pick<RunOnceFields, "store" | "name">): Promise<LastRun | NewJob | null> {
   // A program may pass the options of its job.
   const given = { store: options?.store, name: options?.name };
   const known = readOptions(given, { store: "object", name: "string" }, describeCaller("readLastRun"));

@@ -1,5 +1,4 @@
-/** The options of `runOnce`, and the warnings about them. */
-
+/** The options of `runOnce`. */
 import { findGraceMistake } from "../../grace.ts";
 import { readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
@@ -10,15 +9,18 @@ import type { Store } from "../store.ts";
 import { formatTime, locateJob, skewMs } from "./job-record.ts";
 import { mostEarly } from "./slots.ts";
 
-/** The options of {@link runOnce}. */
-export interface RunOnceOptions extends WarningOptions {
+/** The options of {@link runOnce}. `everyMs` or `toleranceMs` must say which times are one slot. */
+export type RunOnceOptions = RunOnceFields & ({ readonly everyMs: number } | { readonly toleranceMs: number });
+
+/** Each option of {@link runOnce}. */
+export interface RunOnceFields extends WarningOptions {
   /** The adapter of the store: `postgres(pool, { table })`, `redis(client)` and so on, or your own. */
   readonly store: Store;
   /** The name of the job, not empty. Its record is `NAME.once`. */
   readonly name: string;
   /**
    * The slot: the time for which this run was scheduled, or else the present time, as a date or in milliseconds since
-   * 1970. With `everyMs`, it may be at most one interval and 5 minutes ahead.
+   * 1970. It may be ahead of the clock by at most 5 minutes plus `everyMs`, or else plus `toleranceMs`.
    */
   readonly at: Date | number;
   /**
@@ -48,7 +50,7 @@ export interface RunOnceOptions extends WarningOptions {
    * A first run by hand at noon also counts for the coming night. It puts the schedule near the edge of its slots,
    * where one late run can cost a later night. After a change of schedule, an hourly run at 02:00 uses up the first
    * daily run at 03:00. For a run by hand, give the scheduled time of its slot.
-   * @defaultValue none
+   * @defaultValue required without `toleranceMs`
    */
   readonly everyMs?: number;
   /**
@@ -73,12 +75,8 @@ export interface RunOnceOptions extends WarningOptions {
   readonly graceMs?: number;
   /**
    * Times are one slot only if they differ by at most this many milliseconds. It must be shorter than the interval of
-   * the job.
-   *
-   * @remarks
-   * Without this option and `everyMs`, a process that is a minute late repeats a daily job, and a job for every 10
-   * seconds loses slots. The call warns whenever that may have happened.
-   * @defaultValue 30,000, unless `everyMs` decides
+   * the job. Give 0 if all calls for a slot have the same `at`.
+   * @defaultValue required without `everyMs`
    */
   readonly toleranceMs?: number;
   /**
@@ -87,6 +85,12 @@ export interface RunOnceOptions extends WarningOptions {
    * @defaultValue `false`
    */
   readonly repair?: boolean;
+  /**
+   * Runs the job over a server that can lose a confirmed write, such as Redis with its default settings. A finished
+   * slot can then run again after a crash of that server.
+   * @defaultValue `false`
+   */
+  readonly allowTwoRunsOnDataLoss?: boolean;
   /**
    * How often the runner writes and a waiting call reads, in whole milliseconds from 10 to 600,000.
    *
@@ -125,6 +129,7 @@ export const jobKinds = {
   name: "string",
   maxRunMs: "number",
   graceMs: "number",
+  allowTwoRunsOnDataLoss: "risk",
   tickMs: "number",
   leaseMs: "number",
   signal: "object",
@@ -145,6 +150,7 @@ const kinds = {
 export type JobSettings = ReturnType<typeof checkedOptions> & {
   readonly graceMs: number;
   readonly maxRunMs: number;
+  readonly allowTwoRunsOnDataLoss: boolean;
   readonly signal: AbortSignal | undefined;
 };
 
@@ -157,8 +163,6 @@ export type OnceSettings = JobSettings & {
   readonly toleranceMs: number;
   /** The interval that decides which times are one slot; 0 if only the tolerance does. */
   readonly slotEveryMs: number;
-  /** Whether the program has said nothing about its interval. */
-  readonly isToleranceDefault: boolean;
   readonly repair: boolean;
   /** A slot that is further ahead of the clock is no time of a schedule. */
   readonly mostAheadMs: number;
@@ -169,19 +173,16 @@ export const patienceTicks = 18;
 
 const dayMs = 86_400_000;
 
-/** The slot of the last call for each name. */
-const lastSlots = new Map<string, number>();
-
 const fail = (what: string): HostError => new HostError("option", `runOnce: ${what}`);
 
 /** @throws HostError `option` */
 export function checkJobOptions(
-  options: Pick<RunOnceOptions, keyof typeof jobKinds>,
+  options: Pick<RunOnceFields, keyof typeof jobKinds>,
   work: unknown,
   of: JobFunction,
 ): JobSettings {
   const refuse = (what: string): HostError => new HostError("option", `${of}: ${what}`);
-  const { maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, ...common } = options;
+  const { maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, allowTwoRunsOnDataLoss = false, ...common } = options;
   const checked = checkedOptions(common, of, nodeNaming, locateJob);
   if (!(maxRunMs > 0)) {
     throw refuse(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
@@ -192,12 +193,12 @@ export function checkJobOptions(
     throw refuse("signal is no AbortSignal\nGive the signal of an AbortController.");
   }
   if (typeof work !== "function") throw refuse("the work is no function\nGive it as the second argument.");
-  return { ...checked, maxRunMs, signal, graceMs: graceMs ?? checked.grace.lossMs };
+  return { ...checked, maxRunMs, signal, allowTwoRunsOnDataLoss, graceMs: graceMs ?? checked.grace.lossMs };
 }
 
 /** @throws HostError `option` */
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
-  const options = readOptions(given, kinds, describeCaller("runOnce"));
+  const options = readOptions<RunOnceFields>(given, kinds, describeCaller("runOnce"));
   const { at, everyMs, takeOver = false, toleranceMs, repair = false, ...common } = options;
   const checked = checkJobOptions(common, work, "runOnce");
   if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {
@@ -206,9 +207,15 @@ export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSett
   if (toleranceMs !== undefined && !(toleranceMs >= 0 && toleranceMs < (everyMs ?? Number.POSITIVE_INFINITY))) {
     throw fail(`toleranceMs is ${toleranceMs}\nGive milliseconds from 0, fewer than the interval of the job.`);
   }
+  const slotMs = everyMs ?? toleranceMs;
+  if (slotMs === undefined) {
+    throw fail(
+      "everyMs and toleranceMs are missing, so it is unknown which times are one slot\nGive toleranceMs: 0 if all calls for a slot have the same at. If at is the present time, give everyMs, the interval of the job.",
+    );
+  }
 
-  // A program may give the next time of its schedule. If the interval is not known, it may be a month.
-  const mostAheadMs = everyMs === undefined ? 32 * dayMs : everyMs + skewMs;
+  // A program may give the next time of its schedule.
+  const mostAheadMs = slotMs + skewMs;
   const settings: OnceSettings = {
     ...checked,
     takeOver,
@@ -216,12 +223,10 @@ export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSett
     mostAheadMs,
     atMs: readSlot(at),
     everyMs: everyMs ?? 0,
-    toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : mostEarly * everyMs),
+    toleranceMs: toleranceMs ?? mostEarly * slotMs,
     slotEveryMs: toleranceMs === undefined ? (everyMs ?? 0) : 0,
-    isToleranceDefault: (toleranceMs ?? everyMs) === undefined,
   };
-  if (everyMs === undefined) warnOfSlot(settings);
-  else checkSlot(settings);
+  checkSlot(settings);
   return settings;
 }
 
@@ -241,36 +246,15 @@ function looksLikeSeconds(atMs: number): boolean {
   return Date.now() > 2 * yearsMs && Math.abs(1_000 * atMs - Date.now()) < yearsMs;
 }
 
-const timeRemedy = "Give a Date, or milliseconds since 1970.";
-
-/** @throws HostError `option` if a job with this interval would lose its next slots */
+/** @throws HostError `option` if the job would lose its next slots */
 function checkSlot({ atMs, mostAheadMs }: OnceSettings): void {
   if (atMs > Date.now() + mostAheadMs) {
     throw fail(
-      `at is ${formatTime(atMs)}, far in the future, so no slot before that could run\nGive the time of the present slot, and check the clock.`,
+      `at is ${formatTime(atMs)}, far in the future, so no slot before that could run\nGive the time of the present slot, and check the clock. A stamp that is no time belongs in the name, with at: 0.`,
     );
   }
   if (looksLikeSeconds(atMs))
-    throw fail(`at is ${formatTime(atMs)}, which looks like a time in seconds\n${timeRemedy}`);
-}
-
-/** Warns of a slot that may be a mistake, or not: only the interval could tell. */
-function warnOfSlot({ name, atMs, toleranceMs, onWarning }: OnceSettings): void {
-  const job = JSON.stringify(name);
-  const warn = (cause: string, remedy: string): void =>
-    onWarning(new HostError("option", `runOnce ${cause}\n${remedy}`));
-  if (atMs > Date.now() + skewMs) {
-    const remedy = "That is fine for a stamp that only rises. Otherwise check the clock, and give everyMs.";
-    warn(`has a time in the future for ${job}, so no slot before that runs`, remedy);
-  }
-  if (looksLikeSeconds(atMs)) {
-    warn(`seems to have a time in seconds for ${job}, so calls within ${toleranceMs} seconds are one slot`, timeRemedy);
-  }
-  const sinceMs = atMs - (lastSlots.get(name) ?? atMs);
-  if (lastSlots.size >= 10_000) lastSlots.clear();
-  lastSlots.set(name, atMs);
-  if (sinceMs > 0 && sinceMs <= toleranceMs) {
-    const remedy = "Give everyMs, the interval of the job.";
-    warn(`takes two calls for ${job} as one slot, since they are within ${toleranceMs} ms`, remedy);
-  }
+    throw fail(
+      `at is ${formatTime(atMs)}, which looks like a time in seconds\nGive a Date, or milliseconds since 1970.`,
+    );
 }

@@ -11,9 +11,6 @@ const jitterMs = 1_000;
 /** Two times of a cron schedule differ by at least this much. */
 const minuteMs = 60_000;
 
-/** A longer gap between two runs is no late process. It is the shortest day. */
-const dayMs = 23 * 3_600_000;
-
 const repairRemedy =
   'If that time was a mistake, correct the clock or `at` of its caller. A call with repair: true sets the record back, but the slots up to that time then run again, so read "A wrong time" in the manual first.';
 
@@ -38,7 +35,6 @@ export class Reports {
   /** The work starts and its record replaces the previous one. */
   noteStart(previous: JobRecord | null, own: JobRecord): void {
     if (previous === null) return;
-    const { atMs, toleranceMs } = this.#settings;
     if (previous.status === "running") {
       const cause = `${this.#describeRun(previous)} has recorded no end, and counts as dead`;
       this.#warn(
@@ -54,9 +50,6 @@ export class Reports {
         "A part of its work may be done twice.",
       );
     }
-    const gapMs = atMs - previous.slot;
-    if (gapMs > toleranceMs && gapMs < dayMs)
-      this.#doubtTolerance("runs again, since the last run was for a time more than");
   }
 
   /** The call is for the slot of this record, and does not run. */
@@ -64,7 +57,6 @@ export class Reports {
     const { atMs, slotEveryMs, toleranceMs } = this.#settings;
     const gapMs = Math.abs(atMs - record.slot);
     if (gapMs < jitterMs) return;
-    this.#doubtTolerance("does not run, since it has run for a time at most");
     if (slotEveryMs === 0 || gapMs < Math.min(minuteMs, toleranceMs) - jitterMs) return;
     // The text has no times, so that timers that are out of phase print it once.
     this.#warn(
@@ -82,9 +74,7 @@ export class Reports {
   noteTooOld(record: JobRecord): HostError | null {
     const { atMs, mostAheadMs } = this.#settings;
     const cause = `${this.#job} does not run for ${formatTime(atMs)}, since it has run for ${formatTime(record.slot)}`;
-    // If the call is far ahead too, the job counts in stamps of its own, and this call is merely an earlier one.
-    const latestMs = Date.now() + mostAheadMs;
-    if (record.slot > latestMs && atMs <= latestMs) return new HostError("record", `${cause}\n${repairRemedy}`);
+    if (record.slot > Date.now() + mostAheadMs) return new HostError("record", `${cause}\n${repairRemedy}`);
     const late = "Unless another process has run that slot, it is lost. Check the clock, and how long runs take.";
     this.#warn("job", cause, record.slot > Date.now() ? repairRemedy : late);
     return null;
@@ -145,18 +135,6 @@ export class Reports {
     return new HostError(
       "work-stuck",
       `${cause}\nLet it stop on the signal, or raise graceMs. It holds up later slots until it ends, or reaches maxRunMs.`,
-    );
-  }
-
-  /** The text has no times, so that it is printed once by default. */
-  #doubtTolerance(what: string): void {
-    const { isToleranceDefault, toleranceMs } = this.#settings;
-    if (!isToleranceDefault) return;
-    const cause = `${this.#job} ${what} ${toleranceMs} ms away, which is the default tolerance`;
-    this.#warn(
-      "option",
-      cause,
-      "Give everyMs, the interval of the job. Without it, a late process runs a slot again, and close slots are lost.",
     );
   }
 

@@ -7,7 +7,7 @@ import {
   askToResign,
   createStoreElector,
   type JobRun,
-  type RunOnceOptions,
+  type RunOnceFields,
   readLastRun,
   runOnce,
   type Store,
@@ -25,7 +25,7 @@ let errors: string[];
 /** A process, which can be cut off from the store. Its result is the value of the work, a reason, or an error as text. */
 function call(
   name: string,
-  options: Partial<RunOnceOptions> = {},
+  options: Partial<RunOnceFields> = {},
   work: (run: JobRun) => unknown = () => later(10_000),
 ): { isCut: boolean; result?: unknown; epoch?: number } {
   const process: ReturnType<typeof call> = { isCut: false };
@@ -38,7 +38,8 @@ function call(
     onError: (error: unknown) => errors.push(String(error)),
     onWarning: ({ message }: Error) => warnings.push(message),
   };
-  runOnce({ store, name: expect.getState().currentTestName!, at, ...listeners, ...options }, async (run) => {
+  const slots = options.everyMs === undefined ? { toleranceMs: 30_000 } : { everyMs: options.everyMs };
+  runOnce({ store, name: expect.getState().currentTestName!, at, ...listeners, ...slots, ...options }, async (run) => {
     process.epoch = run.epoch;
     log.push(`${name} starts`);
     run.signal.addEventListener("abort", () => log.push(`${name} aborts`));
@@ -73,17 +74,13 @@ test("One call runs a slot, although clocks differ. Neither a later call nor an 
   calls.push(call("d"), call("e", { at: at - 3_600_000, takeOver: true }));
   await pass(1);
   expect(calls.map(({ result }) => result)).toEqual(["a", "running", "running", "done", "too-old"]);
-  const doubt = expect.stringMatching(/does not run, since .* the default tolerance\nGive everyMs/);
   expect(warnings).toEqual([
-    expect.stringMatching(/as one slot.*\nGive everyMs/),
-    doubt,
-    doubt,
     expect.stringMatching(/does not run for 2026-01-01T02:00.*\nUnless another process has run that slot, it is lost/),
   ]);
 });
 
 test("The result of a call that has not run has a reason, also in its type", async () => {
-  const job = { store: memory, name: "typed", at };
+  const job = { store: memory, name: "typed", at, toleranceMs: 0 };
   await runOnce(job, () => 1);
   const result = await runOnce(job, () => 1);
   const reason: string = result.hasRun ? "" : result.reason;
@@ -217,13 +214,18 @@ test("If the last run was a little late, the call that tells the record needs it
   expect(calls.map(({ result }) => result)).toEqual(["too-old", "operator", "done"]);
 });
 
-test("Without everyMs, a process that is 31 s late runs the job again and says so. With it, it does not", async () => {
-  call("a");
-  await pass(31);
-  const [b, c] = [call("b", { at: Date.now(), everyMs: dayMs }), call("c", { at: Date.now() })];
+test("With everyMs, a process that is 45 s late does not run the job again", async () => {
+  const a = call("a", { everyMs: dayMs });
+  await pass(45);
+  const b = call("b", { at: Date.now(), everyMs: dayMs });
   await pass(11);
-  expect([b.result, c.result]).toEqual(["done", "c"]);
-  expect(warnings).toEqual([expect.stringMatching(/runs again, .* the default tolerance\nGive everyMs/)]);
+  expect([a.result, b.result, warnings]).toEqual(["a", "done", []]);
+});
+
+test("The type of the options needs everyMs or toleranceMs", async () => {
+  // @ts-expect-error: both are missing
+  await expect(runOnce({ store: memory, name: "a", at }, () => {})).rejects.toMatchObject({ code: "option" });
+  expect(memory.record).toBeNull();
 });
 
 test("If toleranceMs is given beside everyMs, it alone says which times are one slot", async () => {
@@ -364,19 +366,17 @@ test("A run that takes longer than its interval keeps its lease, and is reported
 });
 
 test.each([
-  ["seconds", at / 1_000 - 86_400, at / 1_000, /a time in seconds/],
-  ["the stamps of migrations", 20261229030000, 20261230110000, /a time in the future/],
-  ["dates that are years ahead", at + 1_000 * dayMs, at + 1_001 * dayMs, /a time in the future/],
-])("Without everyMs, a job runs with %s, and warns", async (_, first, next, warning) => {
+  ["exact times that are 10 s apart", at, at + 10_000],
+  ["a time that is 5 minutes ahead", at, at + 300_000],
+  ["numbers from 1", 1, 2],
+  ["dates as numbers", 20261229, 20261230],
+])("With toleranceMs: 0, each slot runs once: %s", async (_, first, next) => {
   const calls = [];
-  for (const slot of [first, first, next, first]) {
-    calls.push(call("runs", { at: slot }, () => {}));
+  for (const slot of [first, first, next, next]) {
+    calls.push(call("runs", { at: slot, toleranceMs: 0 }, () => {}));
     await pass(1);
   }
-  expect(calls.map(({ result }) => result)).toEqual(["runs", "done", "runs", "too-old"]);
-  expect([warnings[0], warnings.at(-1)]).toEqual(
-    [warning, /does not run for/].map((text) => expect.stringMatching(text)),
-  );
+  expect([calls.map(({ result }) => result), warnings]).toEqual([["runs", "done", "runs", "done"], []]);
 });
 
 test("Without a limit, work that ignores its signal is reported, and keeps its slot", async () => {
@@ -398,6 +398,10 @@ test.each([
   [{ at: at + 365 * dayMs, everyMs: dayMs }, /at is 2027-01-01T03:00:00.000Z, far in the future/],
   [{ at: at + 2 * hourMs, everyMs: hourMs }, /far in the future/],
   [{ at: at / 1_000, everyMs: dayMs }, /looks like a time in seconds/],
+  [{ at: at + 301_000 }, /far in the future/],
+  [{ at: 20261229030000 }, /far in the future.*\n.*belongs in the name/],
+  [{ at: at / 1_000 }, /looks like a time in seconds/],
+  [{ toleranceMs: undefined }, /everyMs and toleranceMs are missing.*\nGive toleranceMs: 0 if/],
   [{ everyMs: 0 }, /everyMs is 0/],
   [{ everyMs: 1_000, toleranceMs: 1_000 }, /toleranceMs is 1000/],
   [{ maxRunMs: 0 }, /maxRunMs is 0/],
@@ -405,7 +409,9 @@ test.each([
   [{ name: "" }, /runOnce: name is ""/],
   [{ signal: {} }, /no AbortSignal/],
 ])("runOnce refuses %j", async (wrong, message) => {
-  await expect(runOnce({ store: memory, name: "a", at, ...wrong } as never, () => {})).rejects.toThrow(message);
+  await expect(runOnce({ store: memory, name: "a", at, toleranceMs: 0, ...wrong } as never, () => {})).rejects.toThrow(
+    message,
+  );
 });
 
 test("A leader that is asked to resign ends its work before another one leads", async () => {

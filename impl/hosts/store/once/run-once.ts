@@ -4,8 +4,8 @@ import { watchClock } from "../../clock-epochs.ts";
 import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { nodeNaming } from "../node-naming.ts";
-import { Questions } from "../questions.ts";
 import { describeForeignRecord, type StoredRecord } from "../store.ts";
+import { JobQuestions } from "./job-questions.ts";
 import {
   type AnnouncedJob,
   type Announcement,
@@ -81,7 +81,7 @@ const [reserveTicks, mostReserveMs] = [12, 600_000];
  *
  * // Every process calls this when the auction has ended.
  * const store = postgres(pool, { table: "public.interregnum_elections" });
- * const job = { store, name: `auction-${auction.id}`, at: auction.endsAt };
+ * const job = { store, name: `auction-${auction.id}`, at: auction.endsAt, toleranceMs: 0 };
  * const result = await runOnce(job, ({ epoch, signal }) => closeAuction(epoch, signal));
  * if (result.hasRun) console.log(`sold to ${result.value}`);
  * ```
@@ -126,7 +126,7 @@ class OnceRunner<Value> {
   readonly #resolve: (result: RunOnceResult<Value>) => void;
   readonly #reject: (error: unknown) => void;
   readonly #key: string;
-  readonly #questions: Questions;
+  readonly #questions: JobQuestions;
   readonly #reports: Reports;
   /** When the next slot is due, by the clock that cannot be set. */
   readonly #nextSlotMs: number;
@@ -158,7 +158,7 @@ class OnceRunner<Value> {
     reject: (error: unknown) => void,
   ) {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];
-    const { store, name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver, tickMs } = settings;
+    const { name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver } = settings;
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
     const runner = identityOf(label, nodeNaming);
     this.#call = { runner, slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
@@ -166,7 +166,7 @@ class OnceRunner<Value> {
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
-    this.#questions = new Questions(store, this.#key, tickMs, settings);
+    this.#questions = new JobQuestions(settings);
     this.#questions.onRefusal((refusal) => {
       this.#failure = refusal;
       this.#cancel();

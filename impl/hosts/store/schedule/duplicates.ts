@@ -1,56 +1,58 @@
-/** Notices if this process runs two schedules over one record, as after a hot reload. */
+/** Refuses the second of two schedules that this process runs over one record. Each would get only a part of the slots. */
 import { shareWithCopies } from "../../copies.ts";
-import { findSharedPlace } from "../adapter.ts";
+import { HostError } from "../../portable/error.ts";
+import { findSharedPlace, type SharedPlace } from "../adapter.ts";
 import { locateJob } from "../once/job-record.ts";
 import type { Store, StoredRecord } from "../store.ts";
 
-/** The names of the schedules over each adapter. A hot reload may also load this module again. */
-const namesByStore = shareWithCopies("schedulesByStore", new WeakMap<Store, string[]>());
+interface Schedule {
+  readonly name: string;
+  readonly place: SharedPlace;
+  /** The epoch and the version of the record that it has seen last. */
+  seen: string | null;
+  refuse(): void;
+}
 
-/** How many schedules have seen each version of a record last. */
-const readers = shareWithCopies("schedulesByVersion", new Map<string, number>());
+/** The schedules of this process, the oldest first. A hot reload may also load this module again. */
+const running = shareWithCopies("runningSchedules", new Set<Schedule>());
 
 /** One schedule, from its start until it is closed. */
 export class DuplicateWatch {
-  readonly #store: Store;
-  readonly #name: string;
-  readonly #found: () => void;
-  #seen: string | null = null;
-  #isClosed = false;
+  readonly #own: Schedule;
+  /** A program's own adapter may count its versions from 1, so that two records look alike. */
+  readonly #comparesRecords: boolean;
 
-  /** @param found - is called, perhaps again and again, if another schedule has the same record */
-  constructor(store: Store, name: string, found: () => void) {
-    this.#store = store;
-    this.#name = name;
-    this.#found = found;
-    const names = namesByStore.get(store) ?? [];
-    if (names.includes(name)) found();
-    names.push(name);
-    namesByStore.set(store, names);
+  /**
+   * @param refuse - is called if the record shows that an older schedule has the same store
+   * @throws HostError `option` if the adapter shows that
+   */
+  constructor(store: Store, name: string, refuse: (error: HostError) => void) {
+    const sharedPlace = findSharedPlace(store, locateJob(name));
+    const place = sharedPlace ?? { store, name };
+    const isTaken = [...running].some((other) => other.place.store === place.store && other.place.name === place.name);
+    if (isTaken) throw describeDuplicate(name);
+    this.#comparesRecords = sharedPlace !== null;
+    this.#own = { name, place, seen: null, refuse: () => refuse(describeDuplicate(name)) };
+    running.add(this.#own);
   }
 
-  /** A hot reload often creates the client and the adapter again. Only the record then shows that the store is the same. */
+  /** Each of two modules may create a client, and so may a hot reload. Only the record then shows that the store is the same. */
   noteRecord({ epoch, version }: Pick<StoredRecord, "epoch" | "version">): void {
-    // A program's own adapter may count its versions from 1, so that two records look alike.
-    if (this.#isClosed || findSharedPlace(this.#store, locateJob(this.#name)) === null) return;
-    this.#forgetRecord();
-    this.#seen = JSON.stringify([this.#name, epoch, version]);
-    const others = readers.get(this.#seen) ?? 0;
-    readers.set(this.#seen, others + 1);
-    if (others > 0) this.#found();
+    if (!this.#comparesRecords) return;
+    const own = this.#own;
+    own.seen = `${epoch} ${version}`;
+    const [, ...younger] = [...running].filter(({ name, seen }) => name === own.name && seen === own.seen);
+    for (const schedule of younger) schedule.refuse();
   }
 
   close(): void {
-    this.#isClosed = true;
-    this.#forgetRecord();
-    const names = namesByStore.get(this.#store)!;
-    names.splice(names.indexOf(this.#name), 1);
+    running.delete(this.#own);
   }
+}
 
-  #forgetRecord(): void {
-    if (this.#seen === null) return;
-    const others = readers.get(this.#seen)! - 1;
-    if (others === 0) readers.delete(this.#seen);
-    else readers.set(this.#seen, others);
-  }
+function describeDuplicate(name: string): HostError {
+  const cause = `this process already runs the job ${JSON.stringify(name)} over the same store, and each slot would go to only one of the two`;
+  const remedy =
+    "Give each job its own name. Before a hot reload, abort the signal of the first call. For replicas of one job in a test, give allowSplitSlots: true.";
+  return new HostError("option", `runOnSchedule: ${cause}\n${remedy}`);
 }

@@ -1,15 +1,18 @@
 /** The options of `runOnSchedule` and `runDue`. */
-import { readOptions, warnOfIgnored } from "../../known-options.ts";
+import { readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
-import { checkJobOptions, type JobSettings, jobKinds, type RunOnceOptions } from "../once/once-options.ts";
-import { describeAmbiguity } from "./ambiguity.ts";
+import { checkJobOptions, type JobSettings, jobKinds, type RunOnceFields } from "../once/once-options.ts";
+import { describeBothDays, findAmbiguity } from "./ambiguity.ts";
 import { type Calendar, createCalendar } from "./calendar.ts";
 import type { CatchUp } from "./plan.ts";
 import type { RetryRule } from "./retry.ts";
 
 /** A job for {@link runOnSchedule} and {@link runDue}. */
 export interface ScheduledJob
-  extends Pick<RunOnceOptions, "store" | "name" | "maxRunMs" | "graceMs" | "leaseMs" | "onWarning"> {
+  extends Pick<
+    RunOnceFields,
+    "store" | "name" | "maxRunMs" | "graceMs" | "allowTwoRunsOnDataLoss" | "leaseMs" | "onWarning"
+  > {
   /**
    * Minute, hour, day, month and weekday, such as `0 3 * * *`, as [croner](https://github.com/Hexagon/croner) reads
    * them. An optional first field gives the seconds.
@@ -34,10 +37,16 @@ export interface ScheduledJob
   readonly retries?: number;
   /**
    * The pause before the first retry, in milliseconds from 0 to 30 days. Each further pause is twice as long, up to 64
-   * times the first.
+   * times the first. It needs `retries`.
    * @defaultValue 15,000
    */
   readonly retryDelayMs?: number;
+  /**
+   * Lets this process run several schedules with the same store and name, as in a test with several replicas. Each slot
+   * goes to only one of them.
+   * @defaultValue `false`
+   */
+  readonly allowSplitSlots?: boolean;
   /**
    * How often the runner writes and the others read during a run, in whole milliseconds from 10 to 600,000.
    * @defaultValue as for `runOnce`
@@ -59,6 +68,7 @@ export type ScheduleSettings = JobSettings & {
   readonly calendar: Calendar;
   readonly catchUp: CatchUp;
   readonly retry: RetryRule;
+  readonly allowSplitSlots: boolean;
 };
 
 const kinds = {
@@ -68,6 +78,7 @@ const kinds = {
   catchUp: "unknown",
   retries: "number",
   retryDelayMs: "number",
+  allowSplitSlots: "risk",
 } as const;
 
 const mostDelayMs = 30 * 86_400_000;
@@ -75,35 +86,44 @@ const mostDelayMs = 30 * 86_400_000;
 /** @throws HostError `option` */
 export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedule" | "runDue"): ScheduleSettings {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
-  // Other schedulers spell it like this. A job that ignored it would run at the wrong hour.
-  const misspelled = ["timezone", "tz"].find((name) => Object(job)[name] !== undefined);
-  if (misspelled !== undefined && job.timeZone === undefined)
-    throw fail(`there is no option ${misspelled}\nWrite timeZone.`);
-  // `runOnce` has this option. A job that ignored it would lose the slots that fail.
+  // Other schedulers have `tz`, and `runOnce` has `takeOver`. The usual hint for a typo does not find our names.
+  if (Object(job).tz !== undefined) throw fail("there is no option tz\nWrite timeZone.");
   if (Object(job).takeOver) {
     throw fail(
       "there is no option takeOver\nWrite retries: 3, for example. It repeats a slot whose work has failed, or whose process has died.",
     );
   }
   const options = readOptions(job, kinds, describeCaller(of));
-  const { cron, timeZone = "UTC", catchUp = "latest", retries, retryDelayMs, ...common } = options;
+  const {
+    cron,
+    timeZone = "UTC",
+    catchUp = "latest",
+    retries,
+    retryDelayMs,
+    allowSplitSlots = false,
+    ...common
+  } = options;
   const settings = checkJobOptions(common, work, of);
   if (cron === undefined) throw fail('cron is missing\nGive the schedule, such as "0 3 * * *" for 03:00 each day.');
   if (!["latest", "all", "none"].includes(catchUp)) {
     throw fail(`catchUp is ${JSON.stringify(catchUp)}\nGive "latest", "all" or "none".`);
   }
   const retry = readRetryRule(options, fail);
+  const ambiguity = findAmbiguity(cron);
+  if (ambiguity !== null) throw fail(ambiguity);
   const calendar = createCalendar(cron, timeZone, fail);
-  if (retries === undefined && retryDelayMs !== undefined) {
-    warnOfIgnored(of, settings, "retryDelayMs, since retries is missing. Give retries: 3, for example.");
-  }
-  const doubt = describeAmbiguity(cron, calendar, Date.now());
+  const doubt = describeBothDays(cron, calendar, Date.now());
   if (doubt !== null) settings.onWarning(fail(`the job ${JSON.stringify(settings.name)} has ${doubt}`));
-  return { ...settings, catchUp, calendar, retry };
+  return { ...settings, catchUp, calendar, retry, allowSplitSlots };
 }
 
 function readRetryRule(job: ScheduledJob, fail: (what: string) => Error): RetryRule {
   const { retries, retryDelayMs = 15_000 } = job;
+  if (retries === undefined && job.retryDelayMs !== undefined) {
+    throw fail(
+      "retryDelayMs is set, but retries is missing, so no slot would be retried\nGive retries: 3, for example.",
+    );
+  }
   if (retries === undefined) return { mostAttempts: 1, delayMs: 0 };
   if (!(Number.isSafeInteger(retries) && retries >= 0)) {
     throw fail(`retries is ${retries}\nGive a whole number from 0, such as 3.`);

@@ -51,13 +51,6 @@ export class ScheduleReports {
     else this.#warn(`${death}, and counts as failed`, this.#describeSequel(attempts));
   }
 
-  noteDuplicate(): void {
-    this.#warn(
-      `this process has started ${this.#job} twice over the same store, and only one of the two gets each common slot`,
-      "Give each job its own name. Before a hot reload, abort the signal of the first call.",
-    );
-  }
-
   noteLongWait(record: JobRecord, slot: number): void {
     this.#warn(
       `${this.#describeRun(record)} has not ended, so the slot ${formatTime(slot)} waits`,

@@ -1,6 +1,8 @@
 /** Carries out the plans of `plan.ts` over a store. The reducer of `runOnce` takes, renews and ends each run. */
 import { findLeastEpoch } from "../../clock-epochs.ts";
+import type { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
+import { JobQuestions } from "../once/job-questions.ts";
 import {
   type AnnouncedJob,
   formatHolder,
@@ -16,7 +18,6 @@ import type { JobRecord } from "../once/once.ts";
 import { type OnceSettings, patienceTicks } from "../once/once-options.ts";
 import { describeOutage } from "../once/reports.ts";
 import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/run-once.ts";
-import { Questions } from "../questions.ts";
 import { describeForeignRecord, isRefusal } from "../store.ts";
 import { DuplicateWatch } from "./duplicates.ts";
 import type { ScheduleSettings } from "./options.ts";
@@ -59,7 +60,7 @@ export class ScheduleRunner<Value> {
   readonly #work: (run: ScheduledRun) => Value | PromiseLike<Value>;
   /** Whether it stays for all slots, and so outlasts every outage. */
   readonly #stays: boolean;
-  readonly #questions: Questions;
+  readonly #questions: JobQuestions;
   readonly #reports: ScheduleReports;
   readonly #duplicates: DuplicateWatch | null;
   readonly #stopListening: (() => void) | undefined;
@@ -68,23 +69,25 @@ export class ScheduleRunner<Value> {
   #seen: { readonly version: string | undefined; readonly sinceMs: number } | null = null;
   /** Since when no plan could be carried out because of the store, by the same clock. */
   #failingSinceMs: number | null = null;
+  /** Why it has closed, if an older schedule of this process has its record. */
+  #duplicateError: HostError | null = null;
   #isClosed = false;
   #wake: () => void = () => {};
 
   constructor(settings: ScheduleSettings, work: (run: ScheduledRun) => Value | PromiseLike<Value>, stays: boolean) {
-    const { store, name, tickMs, calendar, catchUp, retry, signal } = settings;
+    const { store, name, calendar, catchUp, retry, signal, allowSplitSlots } = settings;
     const ownSlot = stays ? calendar.next(Date.now() - 1) : findSlot(calendar, Date.now());
     this.#settings = settings;
     this.#work = work;
     this.#stays = stays;
     this.#planner = { calendar, catchUp, retry, startedAt: Date.now(), ownSlot, isPunctual: stays, open: null };
     this.#reports = new ScheduleReports(settings);
-    this.#questions = new Questions(store, locateJob(name), tickMs, settings);
+    // Calls of `runDue` may overlap each other and a schedule.
+    const isOnlyOne = stays && !signal?.aborted && !allowSplitSlots;
+    this.#duplicates = isOnlyOne ? new DuplicateWatch(store, name, (error) => this.#refuse(error)) : null;
+    this.#questions = new JobQuestions(settings);
     // `#backOff` throws it.
     this.#questions.onRefusal(() => {});
-    // Calls of `runDue` may overlap each other and a schedule.
-    const isLasting = stays && !signal?.aborted;
-    this.#duplicates = isLasting ? new DuplicateWatch(store, name, () => this.#reports.noteDuplicate()) : null;
     this.#stopListening = signal && listenForAbort(signal, this.close);
     if (signal?.aborted) this.close();
   }
@@ -103,12 +106,21 @@ export class ScheduleRunner<Value> {
     this.#wake();
   };
 
-  /** Reads the record and makes a plan; `null` once it is closed. */
+  #refuse(error: HostError): void {
+    this.#duplicateError = error;
+    this.close();
+  }
+
+  /**
+   * Reads the record and makes a plan; `null` once it is closed.
+   *
+   * @throws HostError `record`, `store`, or `option` if the job is refused
+   */
   async look(): Promise<Look | null> {
     for (;;) {
       const askedMs = hostTime.steadyMs();
       const stored = await this.#questions.read();
-      if (this.#isClosed) return null;
+      if (this.#isClosed) break;
       if (stored === undefined) {
         // After an outage, the runner gets a whole lease to renew or to record its end.
         this.#seen = null;
@@ -118,12 +130,15 @@ export class ScheduleRunner<Value> {
       const record = stored && parseJob(stored);
       if (record === undefined) throw describeForeignRecord(locateJob(this.#settings.name));
       if (record !== null) this.#noteRecord(record);
+      if (this.#isClosed) break;
       if (this.#seen === null || this.#seen.version !== record?.version) {
         this.#seen = { version: record?.version, sinceMs: hostTime.steadyMs() };
       }
       const isExpired = stored !== null && askedMs - this.#seen.sinceMs >= measureLease(stored, Date.now());
       return { ...makePlan(this.#planner, record, Date.now()), record, isExpired };
     }
+    if (this.#duplicateError !== null) throw this.#duplicateError;
+    return null;
   }
 
   /** @returns how the work has ended, if it has run */
@@ -290,6 +305,7 @@ export class ScheduleRunner<Value> {
 
 /** A run as `runOnce` sees it: the time is exact, and the interval only sets its deadlines. */
 function describeRun(settings: ScheduleSettings, atMs: number, everyMs: number): OnceSettings {
-  const exact = { toleranceMs: 0, slotEveryMs: 0, isToleranceDefault: false, repair: false, mostAheadMs: 0 };
-  return { ...settings, ...exact, atMs, everyMs, takeOver: false, signal: undefined };
+  const exact = { toleranceMs: 0, slotEveryMs: 0, repair: false, mostAheadMs: 0 };
+  // The schedule has accepted the store at its start.
+  return { ...settings, ...exact, atMs, everyMs, takeOver: false, signal: undefined, allowTwoRunsOnDataLoss: true };
 }

@@ -12,8 +12,9 @@ import { type Ending, type Look, type ScheduledRun, ScheduleRunner } from "./run
  * idempotent.
  *
  * @returns a promise that resolves after you abort `signal`, as soon as no run is in progress in this process
- * @throws HostError with the code `option` if an option is invalid, or `record` if the store holds other data under the
- * job's name. Errors of the work and of the store are not thrown: `onError` gets them, and the schedule goes on
+ * @throws HostError with the code `option` if an option is invalid, if the store can forget a finished slot, or if this
+ * process already runs the job; or `record` if the store holds other data under the job's name. Errors of the work and
+ * of the store are not thrown: `onError` gets them, and the schedule goes on
  * @example
  * ```ts
  * import { type PostgresPool, postgres, runOnSchedule } from "interregnum/hosts/store";

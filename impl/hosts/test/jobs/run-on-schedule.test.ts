@@ -211,7 +211,7 @@ test.each([
 ])("runOnce by hand for %s does not erase the other open slots", async (time, completed, warnings) => {
   setTimeout(service.start().stop, 1_000);
   await passUntil("03T12:00");
-  await runOnce({ store: service.memory, name: "fees", at: june(time) }, () => {});
+  await runOnce({ store: service.memory, name: "fees", at: june(time), toleranceMs: 0 }, () => {});
   service.start({ catchUp: "all" });
   await passUntil("03T13:00");
   expect(service).toMatchObject({ completed, warnings });
@@ -252,7 +252,7 @@ test("A run in the future is an error in each hour, until the record is repaired
   service.start();
   await passUntil("01T11:30");
   expect(service.errors).toEqual(Array(12).fill(expect.stringMatching(/for 2062.* lies in the future/)));
-  await runOnce({ store: service.memory, name: "fees", at: june("01T03:00"), repair: true }, () => {});
+  await runOnce({ store: service.memory, name: "fees", at: june("01T03:00"), toleranceMs: 0, repair: true }, () => {});
   await passUntil("02T12:00");
   expect(service.completed).toEqual(["02T03:00"]);
 });
@@ -331,7 +331,8 @@ test.each([
   [{ cron: "0 0 30 2 *" }, "it never fires"],
   [{ timeZone: "Berlin" }, 'timeZone is "Berlin"'],
   [{ timeZone: "" }, 'timeZone is ""'],
-  [{ timezone: "Europe/Berlin" }, "Write timeZone"],
+  [{ timezone: "Europe/Berlin" }, "Did you mean timeZone?"],
+  [{ tz: "Europe/Berlin" }, "Write timeZone"],
   [{ catchUp: true }, "catchUp is true"],
   [{ takeOver: true }, "no option takeOver\nWrite retries"],
   [{ takeOver: "yes" }, "no option takeOver"],
@@ -342,6 +343,7 @@ test.each([
   [{ retries: Number.POSITIVE_INFINITY }, "retries is Infinity"],
   [{ retries: 3, retryDelayMs: Number.NaN }, "retryDelayMs is NaN"],
   [{ retries: 3, retryDelayMs: "15s" }, 'retryDelayMs is "15s"'],
+  [{ retryDelayMs: 1_000 }, "retries is missing"],
   [{ maxRunMs: 0 }, "runOnSchedule: maxRunMs is 0"],
   [{ catchup: "all" }, "there is no option catchup\nDid you mean catchUp?"],
 ])("%j is refused at the call", async (options, words) => {

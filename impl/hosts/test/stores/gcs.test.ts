@@ -36,14 +36,17 @@ describe.skipIf(isPassedOver(gcsKinds[0]!))("Google Cloud Storage", () => {
   test("repeats a write that comes within a second of the last one, without an error", async () => {
     const [server, bucket] = await start();
     const errors: unknown[] = [];
-    await runOnce({ store: gcs(bucket), name: "quick", at: 0, onError: (error) => errors.push(error) }, () => {
-      // The first answer is 429, however slow this machine is.
-      server.leastPauseMs = Number.POSITIVE_INFINITY;
-      const watch = setInterval(() => {
-        if (server.requests.includes("PATCH 429")) server.leastPauseMs = 1_000;
-      }, 10);
-      onTestFinished(() => clearInterval(watch));
-    });
+    await runOnce(
+      { store: gcs(bucket), name: "quick", at: 0, toleranceMs: 0, onError: (error) => errors.push(error) },
+      () => {
+        // The first answer is 429, however slow this machine is.
+        server.leastPauseMs = Number.POSITIVE_INFINITY;
+        const watch = setInterval(() => {
+          if (server.requests.includes("PATCH 429")) server.leastPauseMs = 1_000;
+        }, 10);
+        onTestFinished(() => clearInterval(watch));
+      },
+    );
     expect([errors, server.requests.slice(0, 3)]).toEqual([[], ["GET 404", "POST 200", "PATCH 429"]]);
     expect((await gcs(bucket).read("quick.once", never()))?.holder).toMatch(/^done /);
   });

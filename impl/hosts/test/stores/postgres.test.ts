@@ -75,7 +75,9 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
     });
     const runs: string[] = [];
     for (const [tenant, own] of Object.entries({ pool, shop }))
-      await runOnce({ store: postgres(own), name: "invoices", at: 0, tickMs: 60_000 }, () => runs.push(tenant));
+      await runOnce({ store: postgres(own), name: "invoices", at: 0, toleranceMs: 0, tickMs: 60_000 }, () =>
+        runs.push(tenant),
+      );
     await shop.end();
     expect(runs).toEqual(["pool", "shop"]);
   });
@@ -95,7 +97,7 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
       await (await election.join(await open())).elector.whenLeader();
       await election.join(await open());
       await election.join(await open(), { wakeUps: false });
-      await runOnce({ store: await open(), name: "job", at: 0, tickMs: 60_000 }, async () => {
+      await runOnce({ store: await open(), name: "job", at: 0, toleranceMs: 0, tickMs: 60_000 }, async () => {
         await until("only the follower listens", async () => (await listChannels()).join() === "0,1,0,0");
       });
     }, 3_000));

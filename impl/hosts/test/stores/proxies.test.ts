@@ -31,12 +31,19 @@ test.skipIf(isPassedOver({ ...redisKinds[0]!, missing }))("Behind twemproxy, eac
   // Each name comes first in one batch.
   for (const first of names.keys()) {
     const [store, turned] = [await open(), [...names.slice(first), ...names.slice(0, first)]];
-    await Promise.all(turned.map((name) => runOnce({ store, name, at: 0, tickMs: 60_000 }, () => runs.push(name))));
+    await Promise.all(
+      turned.map((name) => runOnce({ store, name, at: 0, toleranceMs: 0, tickMs: 60_000 }, () => runs.push(name))),
+    );
     versions.push(...(await Promise.all(turned.map((name) => store.write(name, record, null, never())))));
   }
   expect([runs.toSorted(), versions.filter((version) => version !== null).length]).toEqual([names, names.length]);
   const sizes = await Promise.all(shards.map(async ({ port }) => Number(await askRedis(port, "dbsize"))));
   expect([Math.min(...sizes) > 0, sizes[0]! + sizes[1]!]).toEqual([true, 2 * names.length]);
+
+  // A script reaches each shard, although the proxy knows no INFO.
+  for (const { port } of shards) await askRedis(port, "config", "set", "appendonly", "no");
+  const job = { store: await open(), name: "forgetful", at: 0, toleranceMs: 0, tickMs: 60_000 };
+  await expect(runOnce(job, () => {})).rejects.toThrow("appendonly off");
 
   // A shard that is down fails only its own elections.
   const alive = await askRedis(shards[0]!.port, "keys", "interregnum:?");

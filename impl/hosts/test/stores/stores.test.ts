@@ -107,7 +107,7 @@ function describeStore(kind: StoreKind): void {
         const runs: { readonly at: number; readonly epoch: number }[] = [];
         const options = { name: election.name, tickMs: 2_500, onError() {}, onWarning() {} };
         const call = (store: Store, at: number, takeOver: boolean): Promise<unknown> =>
-          runOnce({ ...options, store, at, takeOver }, ({ epoch }) => {
+          runOnce({ ...options, store, at, toleranceMs: 0, takeOver }, ({ epoch }) => {
             if (runs.push({ at, epoch }) === 2) throw new Error("down");
           }).catch(String);
         await Promise.all(stores.map((store) => call(store, 0, false)));

@@ -3,6 +3,7 @@ import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, endWithClient, readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
+import { untilAborted } from "../../own-connection.ts";
 import { topicOf } from "../../releases.ts";
 import { describeForeignRecord, type Store } from "../../store.ts";
 import {
@@ -14,6 +15,7 @@ import {
   type RedisLink,
   watchEnd,
 } from "./redis-connection.ts";
+import { Durability, infoScript } from "./redis-durability.ts";
 import { findReleases, releaseChannel } from "./redis-releases.ts";
 
 /** The methods of a client of the package `ioredis` that are used. */
@@ -96,6 +98,8 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * In a cluster, elections use a copy of the client, and a node that hangs holds up only
  * its own. Behind a proxy for several shards, all share one connection and its delays.
  *
+ * A job refuses a server that can lose a confirmed write, unless it has `allowTwoRunsOnDataLoss`.
+ *
  * With `sentinels` of `ioredis`, a further connection asks a sentinel for the primary in each tick. While none
  * answers, elections stay with their primary. A client from `createSentinel` of `redis` is used directly, without
  * wake-ups, and follows the events of a sentinel.
@@ -114,9 +118,11 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
   const database = findDatabase(client);
   const make = (): Store => {
     const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
-    const batches = makeBatches(client, own ?? { ask: (use) => use(client) });
+    const link = own ?? { ask: (use) => use(client) };
+    const batches = makeBatches(client, link);
     // In a cluster, no key waits for the node of another.
-    const store = gatherParts(isCluster(client) ? (key) => key : () => "", () => [batches, { timeoutMs, size: 1_000 }]);
+    const parts = gatherParts(isCluster(client) ? (key) => key : () => "", () => [batches, { timeoutMs, size: 1_000 }]);
+    const store = { ...parts, findDataLoss: makeLossFinder(client, link) };
     if (own === null) return store;
     const releases = findReleases(client);
     const watchReleases: Store["watchReleases"] = (key, wake) => releases.watch(topicOf(key), wake);
@@ -128,11 +134,25 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
   return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
 }
 
-function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisClient>): BatchStore {
-  const describe = (error: unknown): Error => {
-    const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
-    return describeFailure("Redis", error, remedy, listSecrets(client));
+type Link = RedisLink<IoRedisClient | NodeRedisClient>;
+
+function describeError(client: object, error: unknown): Error {
+  const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
+  return describeFailure("Redis", error, remedy, listSecrets(client));
+}
+
+function makeLossFinder(client: object, link: Link): NonNullable<Store["findDataLoss"]> {
+  const durability = new Durability(client);
+  return async (key, signal) => {
+    // A job that gives up must not end the connection, which elections share. So the link does not get its signal.
+    const asking = link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal);
+    const info = await untilAborted(asking, signal).catch((error) => Promise.reject(describeError(client, error)));
+    return durability.findLoss(key, info);
   };
+}
+
+function makeBatches(client: object, link: Link): BatchStore {
+  const describe = (error: unknown): Error => describeError(client, error);
   /** Runs a script once for each item: a key and its arguments. */
   const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> =>
     link

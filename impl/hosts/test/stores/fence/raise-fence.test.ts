@@ -515,7 +515,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     };
     await raiseFence(pool, name, { epoch: 50 });
     expect([await lead(1), await lead(51)]).toEqual(["fenced", "done"]);
-    await runOnce({ store: new Memory(), name, at: new Date() }, async (run) =>
+    await runOnce({ store: new Memory(), name, at: new Date(), toleranceMs: 0 }, async (run) =>
       (await raiseFence(pool, `${name} job`, run)).transaction(add),
     );
     expect(await read()).toBe(2);
