@@ -1,7 +1,7 @@
 // @module-tag long
 /** What is special about MySQL and MariaDB. The rules for all stores are tested elsewhere. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { type MysqlOptions, type MysqlPool, mysql, mysqlTable, type Store } from "../../store/index.ts";
+import { type MysqlOptions, type MysqlPool, mysql, mysqlTable, runOnce, type Store } from "../../store/index.ts";
 import { askMysql, connectMysql, type MysqlClient, mysqlKinds, openMysqlPool } from "./servers/kinds/mysql.ts";
 import type { Server } from "./servers/servers.ts";
 import {
@@ -126,11 +126,16 @@ for (const kind of mysqlKinds) {
       expect(await store.write("replica", record, null, never())).not.toBeNull();
     });
 
-    test("warns once of a server that can lose a commit, and elects", async () => {
+    test("elects over a server that can lose a commit, but refuses a job until that is corrected", async () => {
       await setGlobal("innodb_flush_log_at_trx_commit", 2, 1);
-      const { elector, warnings } = await joinElection({ store: mysql(await openPool()), name: "flush" });
+      const store = mysql(await openPool());
+      const { elector } = await joinElection({ store, name: "flush" });
       await elector.whenLeader();
-      expect(warnings.filter((error) => /flush_log_at_trx_commit = 2.*\nSet it to 1/.test(error))).toHaveLength(1);
+      const run = (): Promise<unknown> => runOnce({ store, name: "flush", at: 0, toleranceMs: 0 }, () => {});
+      const message = expect.stringMatching(/flush_log_at_trx_commit = 2.*\nSet it to 1/);
+      await expect(run()).rejects.toMatchObject({ code: "option", message });
+      await ask("set global innodb_flush_log_at_trx_commit = 1");
+      expect(await run()).toMatchObject({ hasRun: true });
     });
 
     test("names the remedy for a table that is missing or unfit", async () => {

@@ -79,7 +79,8 @@ export function mysql(pool: MysqlPool, options: MysqlOptions = {}): Store {
     const disconnect = (): void => {
       for (const each of [usual, aside]) each.close();
     };
-    return { ...endWithClient(store, "MySQL", () => core._closed === true, disconnect), warnings: usual.warnings };
+    const findDataLoss = async (): Promise<string | null> => usual.findDataLoss();
+    return { ...endWithClient(store, "MySQL", () => core._closed === true, disconnect), findDataLoss };
   };
   const store = shareStore(core, ["mysql", table, create, timeoutMs], make, (election) =>
     checkName("MySQL", election, mostNameBytes),
@@ -110,14 +111,15 @@ const remedies: readonly (readonly [readonly number[], string])[] = [
 const unfitEngines = /^(myisam|mrg_myisam|aria|memory|csv|blackhole|archive)$/i;
 
 class Table implements BatchStore {
-  readonly warnings: Error[] = [];
   readonly #pool: CorePool;
   readonly #table: string;
   readonly #create: boolean;
   readonly #marker = `/* interregnum ${randomUUID()} */`;
   readonly #own: OwnConnection<Connection>;
   /** The connections whose server and table were checked. */
-  readonly #checked = new WeakSet<Connection>();
+  #checked = new WeakSet<Connection>();
+  /** `innodb_flush_log_at_trx_commit` at the last check. */
+  #flush: string | null = null;
   /** The elections whose insert has waited in vain, and that have no record yet. */
   readonly #blocked: Set<string>;
 
@@ -161,6 +163,14 @@ class Table implements BatchStore {
     });
   }
 
+  /** No client can make a commit more durable than the server's settings do. A read has checked them before. */
+  findDataLoss(): string | null {
+    if (this.#flush !== "0" && this.#flush !== "2") return null;
+    // The operator may correct the server before the next call.
+    this.#checked = new WeakSet();
+    return `MySQL has innodb_flush_log_at_trx_commit = ${this.#flush}, so it can lose the last writes in a crash\nSet it to 1.`;
+  }
+
   close(): void {
     this.#own.close();
   }
@@ -183,7 +193,6 @@ class Table implements BatchStore {
     return this.#own.ask(ask, signal).catch((error: unknown) => Promise.reject(this.#describe(error)));
   }
 
-  /** No client can make a commit more durable than the server's settings do, so this only reports them. */
   async #check(connection: Connection): Promise<void> {
     const [engine, type, flush, readOnly] = (await this.#run(connection, selectSettings(this.#table)))[0]!;
     if (unfitEngines.test(engine ?? "") || (type ?? "varbinary") !== "varbinary") {
@@ -194,12 +203,7 @@ class Table implements BatchStore {
     }
     // A replica is refused before anything is written to it.
     checkWritable(readOnly ?? "0");
-    if (flush === "0" || flush === "2") {
-      this.warnings[0] ??= new HostError(
-        "store",
-        `MySQL has innodb_flush_log_at_trx_commit = ${flush}, so a crash can lose the last writes, and an epoch can repeat\nSet it to 1. The election goes on.`,
-      );
-    }
+    this.#flush = flush ?? null;
     this.#checked.add(connection);
   }
 
