@@ -71,7 +71,7 @@ export function describeFailure(
   return new HostError("store", `${store} fails: ${message}\n${advice}`, { cause });
 }
 
-/** Where an adapter of {@link shareStore} keeps a record. All adapters of one client and settings have one `store`. */
+/** Where an adapter of {@link shareStore} or {@link markPlace} keeps a record. All adapters of one client and settings have one `store`. */
 export interface SharedPlace {
   readonly store: Store;
   readonly name: string;
@@ -86,6 +86,20 @@ export function findSharedPlace(store: Store, election: string): SharedPlace | n
 
 const shared = new WeakMap<object, Map<string, Store>>();
 
+/** The store that was made first for this client and these settings. */
+function findFirst<Shared extends Store>(client: object, settings: readonly unknown[], make: () => Shared): Shared {
+  const [stores, key] = [shared.get(client) ?? new Map<string, Store>(), JSON.stringify(settings)];
+  const store = (stores.get(key) as Shared | undefined) ?? make();
+  shared.set(client, stores.set(key, store));
+  return store;
+}
+
+/** Lets {@link findSharedPlace} recognise the adapters of one client and settings, although each works alone. */
+export function markPlace(client: object, settings: readonly unknown[], adapter: Store): Store {
+  const store = findFirst(client, settings, () => adapter);
+  return Object.assign(adapter, { [sharedPlace]: (name: string): SharedPlace => ({ store, name }) });
+}
+
 /**
  * An adapter that shares its connection and batches with all others of the same client and settings.
  * Programs often call an adapter once for each election.
@@ -98,9 +112,7 @@ export function shareStore<Shared extends Store>(
   make: () => Shared,
   locate: (election: string) => string,
 ): Shared {
-  const [stores, key] = [shared.get(client) ?? new Map<string, Store>(), JSON.stringify(settings)];
-  const store = (stores.get(key) as Shared | undefined) ?? make();
-  shared.set(client, stores.set(key, store));
+  const store = findFirst(client, settings, make);
   const { watchReleases, watchDisconnects, findDataLoss } = store;
   return {
     ...store,

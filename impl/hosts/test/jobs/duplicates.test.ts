@@ -1,7 +1,16 @@
 /** Two schedules with one name in one process. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { shareStore } from "../../store/adapter.ts";
-import { type MemoryStore, memoryStore, type ScheduledJob, type Store } from "../../store/index.ts";
+import {
+  azureBlob,
+  gcs,
+  kubernetes,
+  type MemoryStore,
+  memoryStore,
+  type ScheduledJob,
+  type Store,
+  s3,
+} from "../../store/index.ts";
 import { type Copy, june, passUntil, Service } from "./service.ts";
 
 let service: Service;
@@ -45,6 +54,20 @@ test.each([
   database.isDown = false;
   await passUntil("01T04:00");
   expect(service.completed).toEqual(["01T03:00"]);
+});
+
+test.each<[string, (client: never, place: string) => Store]>([
+  ["Kubernetes", (client, namespace) => kubernetes(client, { namespace })],
+  ["S3", (client, bucket) => s3(client, { bucket })],
+  ["Google Cloud Storage", (client, prefix) => gcs(client, { prefix })],
+  ["Azure", (client, prefix) => azureBlob(client, { prefix })],
+])("Two adapters of one client of %s are one store, unless their options differ", async (_, open) => {
+  const names =
+    "readNamespacedLease createNamespacedLease replaceNamespacedLease getObject headObject putObject file getFiles getBlockBlobClient listBlobsFlat";
+  const client = Object.fromEntries(names.split(" ").map((name) => [name, () => new Promise(() => {})]));
+  for (const place of ["acme", "other", "acme"]) start(open(client as never, place));
+  await passUntil("01T00:00:01");
+  expect(listResults()).toEqual([undefined, undefined, refused]);
 });
 
 test.each(["01T00:00", "01T01:00"])(

@@ -1,5 +1,5 @@
 import type { HostError } from "../../../portable/error.ts";
-import { checkClient, describeFailure, readAdapterOptions } from "../../adapter.ts";
+import { checkClient, describeFailure, markPlace, readAdapterOptions } from "../../adapter.ts";
 import { LastSeen } from "../../last-seen.ts";
 import { checkLabel } from "../../limits.ts";
 import {
@@ -98,7 +98,7 @@ export function azureBlob(container: AzureContainer, options: AzureBlobOptions =
   };
 
   const checkName = (election: string): void => void locate(election);
-  return { defaultTickMs: objectTickMs, warnings, checkName, read, write };
+  return markPlace(container, ["azureBlob", prefix], { defaultTickMs: objectTickMs, warnings, checkName, read, write });
 }
 
 /** The answer to `HEAD` has its code only in a header. */

@@ -1,6 +1,6 @@
 import type { HostError } from "../../../portable/error.ts";
 import { hostTime } from "../../../portable/time.ts";
-import { checkClient, codeOf, describeFailure, readAdapterOptions } from "../../adapter.ts";
+import { checkClient, codeOf, describeFailure, markPlace, readAdapterOptions } from "../../adapter.ts";
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, formatMetadata, locateObject, objectTickMs, parseMetadata } from "../../objects.ts";
 import { untilAborted } from "../../own-connection.ts";
@@ -95,7 +95,7 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
     }
   };
 
-  return { defaultTickMs: objectTickMs, checkName: findPath, read, write };
+  return markPlace(bucket, ["gcs", prefix], { defaultTickMs: objectTickMs, checkName: findPath, read, write });
 }
 
 /** The client would repeat a request for minutes. An election asks again by itself. */

@@ -1,5 +1,5 @@
 import { HostError } from "../../../portable/error.ts";
-import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
+import { checkClient, codeOf, markPlace, readAdapterOptions } from "../../adapter.ts";
 import { LastSeen } from "../../last-seen.ts";
 import { showName } from "../../secrets.ts";
 import type { ElectionRecord, Store, StoredRecord } from "../../store.ts";
@@ -93,7 +93,7 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions): S
 
   const watch = findWatch(api, namespace);
   const watching: Partial<Store> = watch ? { watchReleases: (name, wake) => watch(checkName(name), wake) } : {};
-  return { checkName, read, write, ...watching };
+  return markPlace(api, ["kubernetes", namespace], { checkName, read, write, ...watching });
 }
 
 /** Each method also takes the options of a call. Their type differs between versions of the client. */

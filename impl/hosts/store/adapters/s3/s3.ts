@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { HostError } from "../../../portable/error.ts";
-import { checkClient, describeFailure, readAdapterOptions } from "../../adapter.ts";
+import { checkClient, describeFailure, markPlace, readAdapterOptions } from "../../adapter.ts";
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, describeVersions, locateObject, objectTickMs } from "../../objects.ts";
 import { describeForeignRecord, type ElectionRecord, parseRecord, type Store, type StoredRecord } from "../../store.ts";
@@ -103,7 +103,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
     return answer === null ? null : (answer.ETag ?? "");
   };
 
-  return {
+  return markPlace(client, ["s3", bucket, prefix], {
     defaultTickMs: objectTickMs,
     checkName: (election) => void locate(election),
     warnings,
@@ -133,7 +133,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
       proven.add(condition);
       return version;
     },
-  };
+  });
 }
 
 function describeIgnoredCondition(): HostError {
