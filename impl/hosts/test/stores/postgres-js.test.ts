@@ -26,7 +26,7 @@ describe.skipIf(postgresJsKinds.some(isPassedOver))("postgres.js", () => {
       });
       return opened;
     };
-    const schema = name.replace("-", "");
+    const schema = `of_${name.replace("-", "")}`;
 
     test("uses the schema of the client, but neither its transforms nor its transaction", async () => {
       const { default: create } = await client<{ default: { pascal: object } }>(name);
