@@ -59,7 +59,7 @@ export const sources: Readonly<Record<string, Source>> = {
     file: "impl/hosts/store/adapters/postgres/postgres.ts",
     links: {
       ownConnection: "README.md#connections",
-      table: "../../production/known-limits.md#the-most-likely-limits",
+      table: "#the-schema-of-the-table",
       allowTwoLeadersOnDisconnect: "#take-over-when-a-connection-ends",
     },
   },
