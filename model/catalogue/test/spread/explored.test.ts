@@ -47,7 +47,7 @@ const settings = {
     isCoarse: true,
     prefersLast: true,
   },
-  clocks: { keys: ["a", "a"], settled: 1, kinds: ["pauses", "has a clock that is ahead"], faults: 2, isCoarse: true },
+  clocks: { keys: ["a", "a"], settled: 0, kinds: ["crashes", "has a clock that is ahead"], faults: 2, isCoarse: true },
   "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";
