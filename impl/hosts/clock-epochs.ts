@@ -6,8 +6,9 @@
  * 2^31, which the clock reaches in January 2037. A clock that shows 2036 or later therefore counts as wrong, and gives
  * no epoch. No clock can take the last 127 million epochs below 2^31.
  */
+
+import { HostError } from "./error.ts";
 import { epochAt } from "./first-epoch.ts";
-import { HostError } from "./portable/error.ts";
 
 const endYear = 2036;
 
