@@ -225,7 +225,7 @@ export function describeRefusal(name: string, epoch: number, stored: number | nu
     return new HostError("fenced", `${cause}\n${remedy}`, options);
   }
   const cause = `${fence} has the epoch ${stored}, so a leader with the epoch ${epoch} may not write`;
-  const remedy = `That is normal after a change of leader: let the work fail. If each new leader gets this error, check that no other election, job or tenant uses this fence. Otherwise the epochs have gone back: start the electors with firstEpoch: ${stored + 1}, or see "If epochs go back" in the manual.`;
+  const remedy = `That is normal after a change of leader: let the work fail. If each new leader gets this error, check that no other election, job or tenant uses this fence. Otherwise see "If epochs go back" in the manual.`;
   return new HostError("fenced", `${cause}\n${remedy}`, options);
 }
 

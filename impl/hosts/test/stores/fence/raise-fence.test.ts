@@ -373,7 +373,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     test("refuses a leader whose row is lost, and the next one raises the fence again", async () => {
       const { ask, pool, name, read, add } = await setUp(place, driver);
       const fence = await raiseFence(pool, name, { epoch: 9 });
-      await expect(raiseFence(pool, name, { epoch: 3 })).rejects.toThrow("firstEpoch: 10");
+      await expect(raiseFence(pool, name, { epoch: 3 })).rejects.toThrow(/has the epoch 9,.*\n.*If epochs go back/);
       await ask(pool, `delete from interregnum_fences where name = '${name}'`);
       expect(await findCode(fence.transaction(add))).toBe("fenced");
       await (await raiseFence(pool, name, { epoch: 3 })).transaction(add);
