@@ -17,12 +17,15 @@ import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
 import { describeGcsClient } from "./servers/gcs.ts";
 import { client } from "./servers/kind.ts";
+import { askMongodb } from "./servers/kinds/mongodb.ts";
 import { askPostgres } from "./servers/kinds/postgres.ts";
 import { clientsFolder, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { describeCluster } from "./servers/kubernetes.ts";
 import { minioCredentials } from "./servers/minio.ts";
+import { startMongodb } from "./servers/mongodb.ts";
 import { startPausingProxy } from "./servers/pausing-proxy.ts";
 import type { Server } from "./servers/servers.ts";
+import { eventually } from "./servers/tools.ts";
 
 /** The parts of a client of `ioredis` that are used. */
 interface Counter {
@@ -68,13 +71,24 @@ async function generatePrismaClient(): Promise<void> {
   await promisify(execFile)(process.execPath, command, { cwd: clientsFolder, env });
 }
 
+/** Transactions need a replica set. This one soon aborts the transaction of a paused leader. */
+async function startMongodbSet(): Promise<Server> {
+  const server = await startMongodb("set");
+  const members = [{ _id: 0, host: `127.0.0.1:${server.port}` }];
+  await askMongodb(server.port, { replSetInitiate: { _id: "set", members } }, "admin");
+  await askMongodb(server.port, { setParameter: 1, transactionLifetimeLimitSeconds: 1 }, "admin");
+  await eventually(() => askMongodb(server.port, { create: "invoices" }));
+  return server;
+}
+
 describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", () => {
   let postgresPort = 0;
   let databases = 0;
   const directory = testDirectory();
   const servers: Server[] = [];
   const serve = async (client: string): Promise<number> => {
-    const server = await storeKinds.find(({ name }) => name.includes(client))!.serve!();
+    const kind = storeKinds.find(({ name }) => name.includes(client))!;
+    const server = await (client === "MongoDB" ? startMongodbSet() : kind.serve!());
     servers.push(server);
     return server.port;
   };
@@ -167,6 +181,13 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", ()
         expect(refusals).toBeGreaterThan(0);
       },
     );
+
+    test("insert a number twice in MongoDB without the fence in the transaction", async () => {
+      const { where, code } = recipes.find(({ where }) => where.includes("mongodb.md"))!;
+      const unchecked = { where: `unchecked ${where}`, code: code.replace(/^ *const fence = .*\n.*\n/m, "") };
+      const { faults } = await runAsTwoLeaders(unchecked, { endsAtFault: true });
+      expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
+    });
 
     test.each(overOrdinaryPools.map((recipe) => [recipe.where, recipe] as const))(
       "lose an addition without fence.protect: %s",

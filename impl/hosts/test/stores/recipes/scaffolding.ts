@@ -9,7 +9,7 @@ const totals: Readonly<Record<string, string>> = {
   "etcd.md": "await read()",
   "gcs.md": "(await read()).total",
   "kubernetes.md": 'Number((await core.readNamespacedConfigMap(place)).data!["total"])',
-  "mongodb.md": '(await totals.findOne({ _id: "sum" }))!.total',
+  "mongodb.md": '(await invoices.distinct("number")).length',
   "mysql.md": '(await pool.query<RowDataPacket[]>("select total from totals"))[0][0]!["total"]',
   "orms.md": '(await pool.query("select total from totals")).rows[0].total',
   "postgres-js.md": '(await sql`select total from totals`)[0]!["total"]',
