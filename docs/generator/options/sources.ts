@@ -53,7 +53,11 @@ export const sources: Readonly<Record<string, Source>> = {
   },
   FenceOptions: {
     file: "impl/hosts/store/fence/raise-fence.ts",
-    links: { readOnlyPool: "../stores/orms.md#a-read-only-pool" },
+    links: {
+      readOnlyPool: "../stores/orms.md#a-read-only-pool",
+      allowLateWritesOnOtherNodes: "#galera-and-group-replication",
+      allowCommitsInProcedures: "#statements-that-would-commit",
+    },
   },
   PostgresOptions: {
     file: "impl/hosts/store/adapters/postgres/postgres.ts",

@@ -2,6 +2,8 @@
 import { HostError } from "../../portable/error.ts";
 import { warn } from "../../warnings.ts";
 import type { Begin, FenceRow, RowPlace, Run } from "./row.ts";
+import type { Dialect } from "./sql-tokens.ts";
+import type { Effect } from "./statements.ts";
 
 /** Gets the client for the user's work, and a function for our own statements in the same transaction. */
 export type Body<Value> = (client: object, run: Run, begin?: Begin) => Promise<Value>;
@@ -44,11 +46,13 @@ export interface Adopted {
   /** Throws if the transaction cannot be protected. */
   readonly run: Run;
   /** Is called before the work, once it is certain that `run` uses a transaction. */
-  prepare?(): Promise<void>;
-  /** Whether the transaction is known to have ended. */
-  hasEnded?(): boolean;
+  prepare?(): PromiseLike<unknown>;
+  /** The error if the transaction is known to have ended, or must not be committed. */
+  findFault?(): HostError | undefined;
   /** The work has succeeded inside the transaction. */
-  succeed?(): void;
+  succeed?(): unknown;
+  /** The call of `protect` has ended. */
+  forget?(): void;
 }
 
 /** The error for a statement whose transaction is over. */
@@ -62,29 +66,40 @@ export class EarlyEnd extends HostError {
   constructor() {
     const cause =
       "the fenced transaction has ended inside the work, so a part of it may be committed, even outside of the fence";
-    const remedy =
-      "Do not begin, commit or roll back a transaction there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
+    const remedy = "Do not roll back there. With MySQL, do not catch a deadlock, and call no procedure that commits.";
     super("transaction", `${cause}\n${remedy}`);
   }
 }
 
-/** The error for work that has tried to commit its own transaction. */
+/** The error for a statement that would commit a fenced transaction too early. */
 export class RefusedCommit extends HostError {
-  constructor() {
-    const cause = "a statement of the work would commit the fenced transaction, so the transaction is rolled back";
-    const remedy =
-      "Do not begin or commit a transaction inside fence.transaction, as Drizzle's tx.transaction does. Use a savepoint, or call fence.protect inside your own transaction.";
-    super("transaction", `${cause}\n${remedy}`);
+  constructor(effect: Effect, options?: ErrorOptions) {
+    super("transaction", describeRefusedCommit(effect), options);
   }
 }
 
-/** Warns that `protect` checks the fence, but cannot refuse statements that come after the end of the transaction. */
-export function warnOfUnguarded(): void {
+function describeRefusedCommit(effect: Effect): string {
+  if (effect === "call") {
+    const cause = "a call or execute was refused, since it could commit the fenced transaction unseen";
+    return `${cause}\nSend the statements themselves. If none of your procedures commits, give raiseFence the option allowCommitsInProcedures.`;
+  }
+  if (effect === "implicit") {
+    const cause = "a statement was refused, since MySQL may commit the fenced transaction before it";
+    return `${cause}\nOnly read and change rows there: use delete instead of truncate. Change or lock tables outside of the transaction.`;
+  }
+  const cause = "a statement was refused, since it would end the fenced transaction inside the work";
+  return `${cause}\nDo not begin or end a transaction there, as Drizzle's tx.transaction does inside fence.transaction. Use a savepoint, or call fence.protect inside your own transaction.`;
+}
+
+/** The error for a transaction of which `protect` cannot see the statements. */
+export function describeUnguarded(dialect: Dialect): HostError {
   const cause =
-    "fence.protect cannot guard the connection of this transaction, so a statement that comes after its end can be committed outside of the fence";
-  const remedy =
-    "Give raiseFence the very pool of your query builder. A read-only pool with the option readOnlyPool needs no guard in PostgreSQL, and in MySQL only after a deadlock.";
-  warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
+    "fence.protect cannot guard the connection of this transaction, so a statement could be committed outside of the fence";
+  const otherwise =
+    dialect === "postgres"
+      ? "With postgres.js, call its sql.begin after raiseFence. Or make your connections read-only, and set readOnlyPool."
+      : "Or use fence.transaction.";
+  return new HostError("transaction", `${cause}\nGive raiseFence the very pool of your query builder. ${otherwise}`);
 }
 
 /** The code that began such a transaction gets no error, and may believe that its writes are safe. */

@@ -25,11 +25,9 @@ test.each([
       adopt: (run) => ({ run }),
     };
     const work = (): Promise<never> => Promise.reject(Object.assign(new Error("failed"), { code }));
-    await expect(
-      createFence(database, row, { table: "fences", name: "total", create: true, isReadOnly: false }, 1).transaction(
-        work,
-      ),
-    ).rejects.toMatchObject({ code: expected });
+    const options = { create: true, isReadOnly: false, usesOneNode: false, allowsCalls: false };
+    const place = { table: "fences", name: "total", ...options };
+    await expect(createFence(database, row, place, 1).transaction(work)).rejects.toMatchObject({ code: expected });
   },
 );
 

@@ -4,7 +4,7 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
-import { type Adopted, type Body, type CommitCheck, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
+import { type Body, type CommitCheck, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
 import { noteTransaction } from "./pool-progress.ts";
 import {
   type Begin,
@@ -28,7 +28,8 @@ export interface Fence<Client> {
    *
    * @remarks
    * The transaction is committed if `work` returns, and rolled back if it throws. `work` must not end it itself, and
-   * a `commit` of its own is refused. By default the transaction has the isolation level of the connection.
+   * a statement that would commit it is refused, such as `truncate` in MySQL. By default the transaction has the
+   * isolation level of the connection.
    *
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
@@ -46,13 +47,13 @@ export interface Fence<Client> {
    * `readOnlyPool`, this call makes the transaction writable.
    *
    * @remarks
-   * In Galera and Group Replication, all connections of all processes must lead to one node, and this call warns of
-   * that. `transaction` has no such condition.
+   * In Galera and in Group Replication with several primaries, this call throws unless the fence has the option
+   * `allowLateWritesOnOtherNodes`. `transaction` is safe there.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
    * @returns what `work` returns. A list of statements is awaited, and gives their results
-   * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction, or if that
-   * has ended during `work`; or the error of `work` or of `run`
+   * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction or a pool
+   * that cannot be guarded, or if `work` ends the transaction; `option` in a cluster; or the error of `work` or of `run`
    */
   protect<Value>(
     run: (statement: string) => PromiseLike<unknown>,
@@ -93,16 +94,23 @@ export function createFence<Client>(
   }
 
   /** Runs the work of `protect` under the lock. */
-  function runProtected<Value>(adopted: Adopted, work: () => Value | PromiseLike<Value>): Promise<Value> {
-    return withLock(adopted.run, undefined, async (held) => {
-      checkEpoch(held);
-      if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
-      await adopted.prepare?.();
-      const value = await awaitList(await work());
-      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new EarlyEnd();
-      adopted.succeed?.();
-      return value;
-    });
+  async function runProtected<Value>(run: Run, work: () => Value | PromiseLike<Value>): Promise<Value> {
+    const adopted = database.adopt(run);
+    try {
+      return await withLock(adopted.run, undefined, async (held) => {
+        checkEpoch(held);
+        if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
+        await adopted.prepare?.();
+        const value = await awaitList(await work());
+        const fault = adopted.findFault?.();
+        if (fault !== undefined) throw fault;
+        if (!(await held.isHeld("last"))) throw new EarlyEnd();
+        await adopted.succeed?.();
+        return value;
+      });
+    } finally {
+      adopted.forget?.();
+    }
   }
 
   /** The same over a read-only pool. A transaction stays writable only if it has passed the fence. */
@@ -110,7 +118,7 @@ export function createFence<Client>(
     if (!(await row.allowWrites(run))) throw new HostError("transaction", noTransaction);
     let hasPassed = false;
     try {
-      return await runProtected(database.adopt(run), () => {
+      return await runProtected(run, () => {
         hasPassed = true;
         return work();
       });
@@ -179,7 +187,7 @@ export function createFence<Client>(
       }
       const limited = limitStatements(run);
       try {
-        return await (isReadOnly ? runWritable(limited, work) : runProtected(database.adopt(limited), work));
+        return await (isReadOnly ? runWritable(limited, work) : runProtected(limited, work));
       } catch (error) {
         database.noteFailure?.(error);
         throw error;

@@ -2,8 +2,9 @@
 import { isPromise } from "../../duty.ts";
 import type { HostError } from "../../portable/error.ts";
 import { type Body, describeLateStatement } from "./database.ts";
-import { readText } from "./statements.ts";
-import type { LimitedRun, Probe } from "./time-limit.ts";
+import type { Run } from "./row.ts";
+import type { Dialect } from "./sql-tokens.ts";
+import { type Effect, findEffect, readText } from "./statements.ts";
 import { WorkGuard } from "./work-guard.ts";
 
 /** A connection that a pool has lent. */
@@ -11,31 +12,35 @@ export interface Connection {
   query(statement: string): Promise<unknown>;
 }
 
-/** How to begin a transaction, and the patterns of the statements with which the work would commit it. */
-interface Borders {
+/** How to begin and end a transaction, and what its work may send in between. */
+export interface Borders {
+  readonly dialect: Dialect;
+  /** The effects that cannot end the transaction. */
+  readonly harmless: readonly Effect[];
+  /** Is sent in the place of the work's own rollback, which then waits until the work has ended. */
+  readonly insteadOfRollback?: string;
   begin(): Promise<void>;
-  readonly commits: readonly RegExp[];
-  /** Keeps a slow commit from reaching the time limit. */
-  readonly probe?: Probe | undefined;
+  commit(): PromiseLike<unknown>;
+  rollBack(): PromiseLike<unknown>;
   /** Takes the place of the client's method of this name. */
   readonly destroy?: () => void;
 }
 
-/** The methods that send a statement, and how to read its text from their first argument. */
-const senders = new Map<PropertyKey, (statement: unknown) => string>([
-  ["query", readText],
-  ["execute", readText],
-  ["prepare", () => "prepare"],
-  ["beginTransaction", () => "begin"],
-  ["commit", () => "commit"],
-  ["rollback", () => "rollback"],
+/** The methods that send a statement, with its text unless that is their first argument. */
+const senders = new Map<PropertyKey, string | undefined>([
+  ["query", undefined],
+  ["execute", undefined],
+  ["prepare", undefined],
+  ["beginTransaction", "begin"],
+  ["commit", "commit"],
+  ["rollback", "rollback"],
   // In `mysql2`, both roll back and restore autocommit, so that later statements would commit.
-  ["reset", () => "rollback"],
-  ["changeUser", () => "rollback"],
+  ["reset", "rollback"],
+  ["changeUser", "rollback"],
 ]);
 
 /** The error for a statement that must not be sent. */
-type Judge = (text: string) => HostError | undefined;
+type Judge = (effect: Effect) => HostError | undefined;
 
 /**
  * The client, but each statement must pass `judge`. So must those of the other handles that it gives out.
@@ -44,7 +49,8 @@ type Judge = (text: string) => HostError | undefined;
  * Its other methods get the proxy as `this`, so that their own calls of `query` and `release` come here too. That is
  * wrong for a method that gives `this` to the pool, which knows only the client itself.
  */
-function guard<Client extends object>(client: Client, judge: Judge, destroy?: () => void): Client {
+function guard<Client extends object>(client: Client, judge: Judge, borders: Borders): Client {
+  const { dialect, insteadOfRollback, destroy } = borders;
   return new Proxy(client, {
     get(_client, name) {
       // The pool would lend the open transaction to other code. The fence releases the connection itself.
@@ -52,16 +58,21 @@ function guard<Client extends object>(client: Client, judge: Judge, destroy?: ()
       if (name === "destroy" && destroy !== undefined) return destroy;
       const member: unknown = Reflect.get(client, name);
       // `mysql2` has the same connection with callbacks here.
-      if (name === "connection" && "release" in Object(member)) return guard(member as object, judge, destroy);
+      if (name === "connection" && "release" in Object(member)) return guard(member as object, judge, borders);
       // In `mysql2`, `end` leaves the pool through this method.
       if (name === "_removeFromPool" && typeof member === "function") return member.bind(client);
-      const read = senders.get(name);
-      if (typeof member !== "function" || read === undefined) return member;
+      if (typeof member !== "function" || !senders.has(name)) return member;
       return (...values: unknown[]): unknown => {
-        const refusal = judge(read(values[0]));
+        const effect = findEffect(senders.get(name) ?? readText(values[0]), dialect);
+        const refusal = judge(effect);
         if (refusal !== undefined) return refuse(refusal, values.at(-1));
+        if (effect === "rollback" && insteadOfRollback !== undefined) {
+          const callbacks = values.filter((value) => typeof value === "function");
+          return Object(client).query(insteadOfRollback, ...callbacks);
+        }
         const send = (given: readonly unknown[]): unknown => Reflect.apply(member, client, given);
-        return name === "prepare" ? prepareGuarded(send, values, judge) : send(values);
+        if (name !== "prepare") return send(values);
+        return prepareGuarded(send, values, (statement) => guard(statement, judge, borders));
       };
     },
   });
@@ -71,14 +82,17 @@ function guard<Client extends object>(client: Client, judge: Judge, destroy?: ()
 function prepareGuarded(
   send: (values: readonly unknown[]) => unknown,
   values: readonly unknown[],
-  judge: Judge,
+  guardStatement: (statement: object) => object,
 ): unknown {
   const [text, callback] = values;
   if (typeof callback === "function") {
-    return send([text, (error: unknown, statement?: object) => callback(error, statement && guard(statement, judge))]);
+    return send([
+      text,
+      (error: unknown, statement?: object) => callback(error, statement && guardStatement(statement)),
+    ]);
   }
   const result = send(values);
-  return isPromise(result) ? result.then((statement) => guard(statement as object, judge)) : result;
+  return isPromise(result) ? result.then((statement) => guardStatement(statement as object)) : result;
 }
 
 /** Code with callbacks would not catch an error that is thrown. */
@@ -96,23 +110,23 @@ function refuse(error: HostError, callback: unknown): void {
  */
 export async function transactOn<Value>(
   connection: Connection,
-  run: LimitedRun,
-  { begin, commits, probe, destroy }: Borders,
+  run: Run,
+  borders: Borders,
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
   let isOver = false;
-  const workGuard = new WorkGuard(commits);
-  const judge: Judge = (text) => (isOver ? describeLateStatement() : workGuard.judge(text));
+  const workGuard = new WorkGuard(borders.harmless);
+  const judge: Judge = (effect) => (isOver ? describeLateStatement() : workGuard.judge(effect));
   try {
-    await begin();
-    const value = await workGuard.watch(body(guard(connection, judge, destroy), run, begin));
+    await borders.begin();
+    const value = await workGuard.watch(body(guard(connection, judge, borders), run, borders.begin));
     isOver = true;
-    await run("commit", probe);
+    await borders.commit();
     return value;
   } catch (error) {
     isOver = true;
-    await run("rollback").catch(discard);
+    await borders.rollBack().then(undefined, discard);
     throw error;
   }
 }

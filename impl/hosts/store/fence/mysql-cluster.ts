@@ -30,7 +30,6 @@
  */
 import { randomInt } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
-import { warn } from "../../warnings.ts";
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { errors } from "./mysql-errors.ts";
 import { findMarked, mark, type Run, selectMarked } from "./row.ts";
@@ -60,29 +59,42 @@ export const nodeBits = "((crc32(concat(@@hostname, ':', @@port)) >> 2) + 1) << 
 /** An expression for the `connection_id` of this connection's row. */
 const ownRow = `connection_id() + (${nodeBits})`;
 
+export type Cluster = "Galera" | "Group Replication";
+
 /**
- * Whether the server is a node of Galera or of Group Replication. A group with a single primary counts too. It can
+ * The kind of cluster of which the server is a node; `null` for a single server. A group with a single primary counts too. It can
  * change its mode while it runs, and a new primary may accept writes before it has applied those of the old one: see
  * "Single-Primary Mode" and "Group Replication Limitations" in the manual of MySQL.
  */
-export async function isInCluster(run: Run): Promise<boolean> {
-  for (const condition of ["@@wsrep_on", "length(@@group_replication_group_name)"]) {
-    try {
-      const [isTrue] = await selectMarked(run, `select concat('${mark}', if(${condition}, 'yes', 'no'))`);
-      if (isTrue === "yes") return true;
-    } catch (error) {
-      if (numberOfError(error) !== errors.noVariable) throw error;
-    }
-  }
-  return false;
+export async function findCluster(run: Run): Promise<Cluster | null> {
+  if (await isTrue(run, "@@wsrep_on")) return "Galera";
+  return (await isTrue(run, "length(@@group_replication_group_name)")) ? "Group Replication" : null;
 }
 
-/** The fence cannot see which nodes the other processes use, so every user of `protect` in a cluster gets this. */
-export function warnOfProtectInCluster(): void {
-  const cause =
-    "fence.protect runs on a node of Galera or Group Replication, where it stops an old leader only if all connections of all processes lead to one node";
-  const remedy = "Send them all to one node, or use fence.transaction, which is safe on several nodes.";
-  warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
+/** A condition on a variable that the server does not have is false. */
+async function isTrue(run: Run, condition: string): Promise<boolean> {
+  try {
+    const [answer] = await selectMarked(run, `select concat('${mark}', if(${condition}, 'yes', 'no'))`);
+    return answer === "yes";
+  } catch (error) {
+    if (numberOfError(error) !== errors.noVariable) throw error;
+    return false;
+  }
+}
+
+/** Only one node accepts writes, and a new primary holds them back until it has applied those of the old one. */
+const actsAsOneNode = "@@group_replication_single_primary_mode and @@group_replication_consistency <> 'EVENTUAL'";
+
+/** Throws unless `protect` is safe in this cluster. The fence cannot see which nodes the other processes use. */
+export async function checkProtectable(run: Run, cluster: Cluster): Promise<void> {
+  if (cluster === "Group Replication" && (await isTrue(run, actsAsOneNode))) return;
+  const cause = `fence.protect does not run in this cluster of ${cluster}, since an old leader could commit on another node`;
+  const remedies = [
+    "Use fence.transaction, which is safe on several nodes.",
+    "If all connections of all processes lead to one node, give raiseFence the option allowLateWritesOnOtherNodes.",
+    ...(cluster === "Galera" ? [] : ["Or use a single primary, and a group_replication_consistency above EVENTUAL."]),
+  ];
+  throw new HostError("option", `${cause}\n${remedies.join(" ")}`);
 }
 
 /**

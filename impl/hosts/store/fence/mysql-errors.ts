@@ -1,6 +1,7 @@
 /** What the errors of MySQL and MariaDB mean for a fence. */
 import { HostError } from "../../portable/error.ts";
-import { numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
+import { isWritable, numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
+import { EarlyEnd, RefusedCommit } from "./database.ts";
 import type { Run } from "./row.ts";
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
@@ -13,13 +14,25 @@ export const errors = {
   lockWait: 1205,
   deadlock: 1213,
   noSavepoint: 1305,
+  refusedInXa: 1399,
   readOnly: 1792,
   notCertified: 3101,
 } as const;
 
-/** Whether an error has one of these numbers. Drizzle has the client's error in `cause`, Sequelize in `parent`. */
+/** The client's error, if it has one of these numbers. Drizzle has that error in `cause`, Sequelize in `parent`. */
+function findNumbered(error: unknown, numbers: readonly number[]): Error | undefined {
+  return [error, Object(error).cause, Object(error).parent].find((each) => numbers.includes(numberOfError(each)));
+}
+
 function hasNumber(error: unknown, numbers: readonly number[]): boolean {
-  return [error, Object(error).cause, Object(error).parent].some((each) => numbers.includes(numberOfError(each)));
+  return findNumbered(error, numbers) !== undefined;
+}
+
+/** Names the cause if a transaction of XA has refused a statement. After a deadlock, it refuses all writes. */
+export function explainXa(error: unknown): unknown {
+  const refusal = findNumbered(error, [errors.refusedInXa]);
+  if (refusal === undefined) return error;
+  return refusal.message.includes("ROLLBACK ONLY") ? new EarlyEnd() : new RefusedCommit("implicit", { cause: error });
 }
 
 /** Returns `false` if the statement fails with this number. */
@@ -49,12 +62,21 @@ export function isRefusedCommit(error: unknown): boolean {
   return isConflict(error) || readOnlyErrors.includes(numberOfError(error));
 }
 
-/** The error for a connection to a read-only server, whose address has moved on to a writable one. */
-export class OldPrimary extends HostError {
+/** The error for a connection to a server with `read_only`. */
+class OldPrimary extends HostError {
   constructor() {
-    const cause = "this connection leads to a read-only MySQL server, and new connections lead to a writable one";
-    super("transaction", `${cause}\nThat is normal after a switchover. Try again: the fence replaces the connections.`);
+    const cause = "the fence refuses this MySQL server, since it is read-only, as a replica is";
+    const remedy = "Connect to the primary. After a switchover, try again: the fence replaces the connections.";
+    super("transaction", `${cause}\n${remedy}`);
   }
+}
+
+/**
+ * Throws unless this value of `read_only` is that of a primary. The server lets a privileged user write all the same,
+ * but its fence never gets the epoch of a later leader.
+ */
+export function checkPrimary(readOnly: string): void {
+  if (!isWritable(readOnly)) throw new OldPrimary();
 }
 
 /** Whether the error says that the connection may still lead to the old primary, after a switchover. */

@@ -10,17 +10,19 @@
 import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
 import {
+  type Cluster,
   ClusterRows,
+  checkProtectable,
   type Entry,
+  findCluster,
   findLocalConnection,
   fixedRows,
   hasNodeNumber,
-  isInCluster,
   isRaisedInCluster,
   nodeBits,
-  warnOfProtectInCluster,
 } from "./mysql-cluster.ts";
-import { errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
+import { checkPrimary, errors, isConflict, isRefusedCommit, runUnless } from "./mysql-errors.ts";
+import { takeNumber } from "./numbers.ts";
 import {
   type Begin,
   type Check,
@@ -49,19 +51,6 @@ export const rollback = "rollback and no chain no release";
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
 export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
 
-/** How a row reaches its server. */
-export interface Access {
-  readonly lend: Lend;
-  /** Gets the value of `read_only` on a connection, and throws if that leads to the old primary. */
-  checkPrimary(readOnly: string): Promise<void>;
-}
-
-/**
- * The numbers of the savepoints that are in use, since one transaction can be inside several fences. Each lock takes the
- * lowest free number: every new name would get a row in the server's statistics of statements, which has a fixed size.
- */
-const savepoints = new Set<number>();
-
 /**
  * Ends a transaction by turning autocommit on, and starts a writable one. If `start transaction` ended it, MariaDB would
  * forget the isolation level that was set for it. The manuals do not promise that this way keeps it, so a test checks that.
@@ -72,10 +61,18 @@ const restart: readonly string[] = [
   "start transaction read write",
 ];
 
-export function openMysqlRow(access: Access, place: RowPlace): Promise<FenceRow> {
-  return access.lend(async (run) => {
+/** @returns the row, and whether the fence's own transactions use XA on its server */
+export function openMysqlRow(
+  lend: Lend,
+  place: RowPlace,
+): Promise<{ readonly row: FenceRow; readonly usesXa: boolean }> {
+  return lend(async (run) => {
+    const [readOnly, isMariadb] = await selectMarked(run, select("@@read_only, 0 /*M! + 1 */"));
+    checkPrimary(readOnly!);
     if (place.isReadOnly) await checkReadOnly(run);
-    return new MysqlRow(access, await findOrCreateTable(run, place), place, await isInCluster(run));
+    const table = await findOrCreateTable(run, place);
+    const cluster = await findCluster(run);
+    return { row: new MysqlRow(lend, table, place, cluster), usesXa: isMariadb === "1" && cluster === null };
   });
 }
 
@@ -123,19 +120,21 @@ class MysqlRow implements FenceRow {
   readonly privilege = "the privilege CONNECTION_ADMIN";
   readonly forbidWrites = "rollback";
   readonly #place: RowPlace;
-  readonly #access: Access;
+  readonly #lend: Lend;
   readonly #table: string;
   /** The name as an expression. */
   readonly #name: string;
-  /** `null` on a single server. */
+  /** Both are `null` on a single server. */
+  readonly #clusterKind: Cluster | null;
   readonly #cluster: ClusterRows | null;
 
-  constructor(access: Access, table: string, place: RowPlace, isCluster: boolean) {
+  constructor(lend: Lend, table: string, place: RowPlace, cluster: Cluster | null) {
     this.#place = place;
-    this.#access = access;
+    this.#lend = lend;
     this.#table = table;
     this.#name = bytes(place.name);
-    this.#cluster = isCluster ? new ClusterRows(table, this.#name) : null;
+    this.#clusterKind = cluster;
+    this.#cluster = cluster === null ? null : new ClusterRows(table, this.#name);
   }
 
   async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
@@ -149,9 +148,9 @@ class MysqlRow implements FenceRow {
   }
 
   #raise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
-    return this.#access.lend(async (run) => {
+    return this.#lend(async (run) => {
       const [readOnly, node] = await selectMarked(run, select(`@@read_only, ${nodeBits}`));
-      await this.#access.checkPrimary(readOnly!);
+      checkPrimary(readOnly!);
       await run("set transaction isolation level read uncommitted");
       const uncommitted = await this.#readEntries(run);
       // This read comes second. So if the fence is still lower, no transaction of the first read has a later epoch.
@@ -205,10 +204,9 @@ class MysqlRow implements FenceRow {
   }
 
   async lock(run: Run, epoch: number, begin?: Begin): Promise<RowLock> {
-    let number = 1;
-    while (savepoints.has(number)) number += 1;
-    savepoints.add(number);
-    const forget = (): void => void savepoints.delete(number);
+    const needsCheck = begin === undefined && !this.#place.usesOneNode;
+    if (needsCheck && this.#clusterKind !== null) await checkProtectable(run, this.#clusterKind);
+    const { number, free: forget } = takeNumber();
     const savepoint = `savepoint interregnum_fence_${number}`;
     try {
       return { ...(await this.#countAndLock(run, epoch, savepoint, begin)), forget };
@@ -226,7 +224,6 @@ class MysqlRow implements FenceRow {
       const lock = (): Promise<RowLock> => this.#lock(run, savepoint, checks, () => cluster.countTransaction(run));
       return lockRegistered(cluster, lock, run, epoch, begin);
     }
-    if (cluster !== null) warnOfProtectInCluster();
     return this.#lock(run, savepoint, checks, () => this.#countTransaction(run, epoch));
   }
 
@@ -246,10 +243,15 @@ class MysqlRow implements FenceRow {
     await countTransaction();
     const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
     const [readOnly, stored] = await selectMarked(run, `${select("@@read_only, max(epoch)")} ${row}`);
-    await this.#access.checkPrimary(readOnly!);
+    checkPrimary(readOnly!);
     return {
       epoch: stored ? Number(stored) : null,
-      isHeld: (check) => runUnless(errors.noSavepoint, run, `release ${savepoint}_${check}`),
+      async isHeld(check) {
+        if (!(await runUnless(errors.noSavepoint, run, `release ${savepoint}_${check}`))) return false;
+        // The server may have been demoted during the work.
+        if (check === "last") checkPrimary((await selectMarked(run, select("@@read_only")))[0]!);
+        return true;
+      },
       wasRolledBack: async (error) => isRefusedCommit(error),
     };
   }

@@ -5,11 +5,11 @@ import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
 import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
-import { isOfOldPrimary } from "./mysql-errors.ts";
+import { explainXa, isOfOldPrimary } from "./mysql-errors.ts";
 import { type Lend, openMysqlRow, rollback } from "./mysql-row.ts";
-import { checkPrimary } from "./mysql-switchover.ts";
+import { createPlainBorders, createXaBorders, listHarmless } from "./mysql-transaction.ts";
+import type { RowPlace } from "./row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { beginning, committing } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -44,7 +44,8 @@ function close(connection: CoreConnection, message = afterFailure): void {
 const retired = new WeakSet<object>();
 
 const driver: Driver = {
-  senders: ["query", "execute"],
+  dialect: "mysql",
+  senders: ["query", "execute", "prepare"],
   listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
   releaser: "releaseConnection",
   isRetired: (connection) => retired.has(connection),
@@ -98,7 +99,7 @@ function isInTransaction(answer: unknown): boolean {
   return (header.serverStatus & 1) !== 0;
 }
 
-export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
+export function overMysql2(pool: Mysql2Pool, options: RowPlace): Database {
   /**
    * Lends a connection with these variables, and restores them afterwards. A transaction that other code has left open
    * is rolled back, since `start transaction`, `create table` and turning autocommit on would each commit it.
@@ -157,34 +158,33 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
   const lendForRaising: Lend = (use) =>
     lendOnce(use).catch((error: unknown) => (isOfOldPrimary(error) ? lendOnce(use) : Promise.reject(error)));
   const core = findCorePool(pool)!;
+  let usesXa = false;
   return {
-    openRow: (place) =>
-      openMysqlRow({ lend: lendForRaising, checkPrimary: (readOnly) => checkPrimary(core, readOnly) }, place),
+    async openRow(place) {
+      const opened = await openMysqlRow(lendForRaising, place);
+      usesXa = opened.usesXa;
+      return opened.row;
+    },
     raiseBeside(place, epoch, signal) {
       return lendSpare(core, createConnector(core, spareMarker, 1), signal, async (connection) => {
         const lendThis: Lend = (use) => use((statement) => query(connection, statement));
-        // This connection is new, so it leads to the server that has the address now.
-        const row = await openMysqlRow({ lend: lendThis, checkPrimary: async () => {} }, place);
+        const { row } = await openMysqlRow(lendThis, place);
         return row.tryToRaise(epoch, true);
       });
     },
     pool: { identity: core, isFull: () => isFull(core), listLoans: () => listLoans(core) },
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
-    adopt: (run) => adoptWatched(pool.pool, driver, run),
+    adopt: (run) => adoptWatched(pool.pool, driver, run, listHarmless(options)),
     noteFailure(error) {
       if (isOfOldPrimary(error)) retireConnections(pool.pool);
     },
     transact(isolation, body) {
-      const start = isReadOnly ? "start transaction read write" : "start transaction";
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
       return lend({ autocommit: 0 }, (run, discard, connection) => {
-        async function begin(): Promise<void> {
-          if (isolation !== undefined) await run(`set transaction isolation level ${isolation}`);
-          await run(start);
-        }
+        const borders = (usesXa ? createXaBorders : createPlainBorders)(run, isolation, options);
         const destroy = (): void => close(connection.connection, byWork);
-        // The beginning of a transaction commits the one before.
-        return transactOn(connection, run, { begin, commits: [committing, beginning], destroy }, body, discard);
+        const outcome = transactOn(connection, run, { ...borders, destroy }, body, discard);
+        return outcome.catch((error: unknown) => Promise.reject(explainXa(error)));
       });
     },
   };

@@ -3,12 +3,12 @@ import type { EventEmitter } from "node:events";
 import { hostTime } from "../../portable/time.ts";
 import { findConnector } from "../adapters/postgres/postgres-connection.ts";
 import type { CommitCheck, Database } from "./database.ts";
-import { type Connection, transactOn } from "./lent-client.ts";
-import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
+import { type Borders, type Connection, transactOn } from "./lent-client.ts";
 import { beginAfresh } from "./postgres-left-open.ts";
+import { adoptReadOnly } from "./postgres-read-only.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { committing } from "./statements.ts";
+import { harmlessInPostgres } from "./statements.ts";
 import { awaitAnswer, limitStatements, type Probe } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -58,6 +58,7 @@ function outliveConnection(this: PgPool, client: EventEmitter): void {
 function ignoreError(): void {}
 
 const driver: Driver = {
+  dialect: "postgres",
   senders: ["query"],
   listConnections: (pool: PoolInternals) => pool._clients,
   releaser: "_release",
@@ -111,22 +112,21 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
       // A client gets a new function `release` for each loan.
       listLoans: () => driver.listConnections(pool)?.map((client) => Object(client).release) ?? [],
     },
-    adopt: (run) =>
-      isReadOnly
-        ? { run }
-        : adoptWatched(pool, driver, async (statement) => {
-            const answer = await run(statement);
-            if (isAnswerOfPostgresJs(answer)) throw describeUnguarded();
-            return answer;
-          }),
+    adopt: (run) => (isReadOnly ? adoptReadOnly(run) : adoptWatched(pool, driver, run, harmlessInPostgres)),
     async transact(isolation, body, isCommitting) {
       const client = await pool.connect();
       let isBroken = false;
       try {
         const run = limitStatements((statement) => client.query(statement));
-        const begin = (): Promise<void> => beginAfresh(run, describeModes(isolation, isReadOnly));
         const probe = isCommitting && createProbe(pool, isCommitting);
-        return await transactOn(client, run, { begin, commits: [committing], probe }, body, () => {
+        const borders: Borders = {
+          dialect: "postgres",
+          harmless: harmlessInPostgres,
+          begin: () => beginAfresh(run, describeModes(isolation, isReadOnly)),
+          commit: () => run("commit", probe),
+          rollBack: () => run("rollback"),
+        };
+        return await transactOn(client, run, borders, body, () => {
           isBroken = true;
         });
       } finally {

@@ -5,6 +5,7 @@ import type { Database } from "./database.ts";
 import { overMysql2 } from "./mysql2.ts";
 import { overPg, type PgPool } from "./pg.ts";
 import { overPostgresJs, type Sql } from "./postgres-js.ts";
+import type { RowPlace } from "./row.ts";
 
 /**
  * A `Pool` of `pg`, a client of postgres.js, or a pool of `mysql2` with promises or with callbacks. `Client` is what
@@ -37,15 +38,15 @@ export type FencePool<Client> =
     };
 
 /** @throws HostError `option` if this is no known pool */
-export function recognisePool(pool: unknown, isReadOnly: boolean): Database {
+export function recognisePool(pool: unknown, place: RowPlace): Database {
+  const { isReadOnly } = place;
   const { begin, unsafe, connect, totalCount, promise } = Object(pool) as Readonly<Record<string, unknown>>;
   if (typeof connect === "function" && typeof totalCount === "number") return overPg(pool as PgPool, isReadOnly);
   // The `sql` of a transaction has `savepoint`, and that of a reserved connection has `release`.
   const isPostgresJs = typeof begin === "function" && typeof unsafe === "function";
   if (isPostgresJs && !("savepoint" in Object(pool) || "release" in Object(pool)))
     return overPostgresJs(pool as Sql, isReadOnly);
-  if (findCorePool(pool) !== null)
-    return overMysql2(typeof promise === "function" ? promise.call(pool) : pool, isReadOnly);
+  if (findCorePool(pool) !== null) return overMysql2(typeof promise === "function" ? promise.call(pool) : pool, place);
   const what = pool instanceof Promise ? "a promise, which must be awaited" : "no pool";
   throw new HostError(
     "option",

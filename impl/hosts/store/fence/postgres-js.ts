@@ -1,12 +1,14 @@
 /** The transactions of a fence over postgres.js. */
 import { codeOf } from "../adapter.ts";
-import { type Body, type Database, warnOfLeftOpen, warnOfUnguarded } from "./database.ts";
-import { guardTransactions, isAnswerOfPostgresJs, requireGuarded } from "./postgres-js-3.ts";
+import { type Body, type Database, warnOfLeftOpen } from "./database.ts";
+import { guardTransactions } from "./postgres-js-3.ts";
+import { adoptTransaction, judgeQuery, watchTransactions } from "./postgres-js-protect.ts";
 import { guardScope } from "./postgres-js-scope.ts";
 import { isLeftOpen, setModesIfFresh } from "./postgres-left-open.ts";
+import { adoptReadOnly } from "./postgres-read-only.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import type { Run } from "./row.ts";
-import { committing } from "./statements.ts";
+import { harmlessInPostgres } from "./statements.ts";
 import { awaitAnswer, limitStatements, type Probe, Silence } from "./time-limit.ts";
 import { WorkGuard } from "./work-guard.ts";
 
@@ -22,6 +24,7 @@ export interface Sql {
 
 export function overPostgresJs(pool: Sql, isReadOnly: boolean): Database {
   if (isVersion3(pool)) guardTransactions(pool);
+  if (!isReadOnly) watchTransactions(pool);
   const ask: Run = (statement) => awaitAnswer(pool.unsafe(statement));
   return {
     openRow: (place) => openPostgresRow(ask, place),
@@ -29,7 +32,7 @@ export function overPostgresJs(pool: Sql, isReadOnly: boolean): Database {
       const probe = isCommitting && (() => isCommitting(ask));
       return transactAfresh(pool, describeModes(isolation, isReadOnly), body, probe);
     },
-    adopt: (run) => (isReadOnly ? { run } : { run: isVersion3(pool) ? requireGuarded(run) : expectPostgresJs(run) }),
+    adopt: isReadOnly ? adoptReadOnly : adoptTransaction,
   };
 }
 
@@ -50,8 +53,9 @@ async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>
       isFresh = true;
       return answer;
     });
-    const guard = new WorkGuard([committing]);
-    return guard.watch(body(guardScope(sql, guard), run));
+    const guard = new WorkGuard(harmlessInPostgres);
+    const scope = guardScope(sql, (query) => judgeQuery(query, guard));
+    return guard.watch(body(scope, run));
   }
   // Version 3 never frees a connection whose `begin` has failed. Version 4 compares these modes with nested ones.
   const modesOfBegin = isVersion3(pool) ? "" : modes;
@@ -65,15 +69,6 @@ async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>
       if (isLeftOpen(error)) warnOfLeftOpen();
     }
   }
-}
-
-/** Version 4 refuses late statements itself, but the query builder may use another client. */
-function expectPostgresJs(run: Run): Run {
-  return async (statement) => {
-    const answer = await run(statement);
-    if (!isAnswerOfPostgresJs(answer)) warnOfUnguarded();
-    return answer;
-  };
 }
 
 /** postgres.js sends `begin` and `commit` itself. So the limit applies to the time before the work, and to that after it. */

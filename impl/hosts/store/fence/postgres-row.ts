@@ -62,8 +62,8 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
     return findMarked(answer)[0]?.join(" ");
   };
   const existing = await find();
+  if (!table.includes(".")) await checkSearchPath(ask, table, existing);
   if (existing !== undefined) return existing;
-  if (!table.includes(".")) await checkSearchPath(ask, table);
   const statement = `create table if not exists ${quoted(table)} (name text primary key, epoch bigint not null)`;
   if (!create) throw describeMissingTable(table, statement);
   let failure: unknown;
@@ -78,12 +78,14 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
   return created;
 }
 
-async function checkSearchPath(ask: Run, table: string): Promise<void> {
+/** @param existing - the table that the path leads to. Another login may have one of its own */
+async function checkSearchPath(ask: Run, table: string, existing: string | undefined): Promise<void> {
   const words = await selectMarked(ask, `select concat('${mark}', ${searchPath})`);
   if (chooseSchema(words.join(" ")) !== null) return;
-  const cause = `the table ${table} does not exist, and search_path does not name exactly one fixed schema, so other processes could get another fence`;
+  const cause = `the table ${table} has no schema, and search_path does not name exactly one fixed schema, so other processes could get another fence`;
   const remedy = `Give table: "SCHEMA.${table}", with the same schema in all processes that share the data.`;
-  throw new HostError("option", `raiseFence: ${cause}\n${remedy}`);
+  const found = existing === undefined ? "" : ` This process finds its fences in ${existing}.`;
+  throw new HostError("option", `raiseFence: ${cause}\n${remedy}${found}`);
 }
 
 class PostgresRow implements FenceRow {

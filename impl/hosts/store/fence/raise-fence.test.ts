@@ -24,6 +24,8 @@ test.each([
   ["a name of 751 bytes", [pool, `${"é".repeat(375)}a`, reign], "the name is"],
   ["the reign of a follower", [pool, "a", null], "the reign is null"],
   ["an epoch instead of a reign", [pool, "a", 7], "the reign is 7"],
+  ["a URL instead of a reign", [pool, "a", "mysql://a:secret@b"], "the reign is of type string\n"],
+  ["a URL instead of a table", [pool, "a", reign, { table: "mysql://a:secret@b.c.d" }], "table is invalid\n"],
   ["a reign without an epoch", [pool, "a", {}], "the epoch is undefined"],
   ["an epoch that is a text", [pool, "a", { epoch: "1; drop table totals" }], "the epoch is of type string"],
   ["an epoch that is not exact", [pool, "a", { epoch: 2 ** 53 }], "the epoch is 9007199254740992"],
@@ -36,9 +38,11 @@ test.each([
 
 /** A pool of `pg` that has the table, and answers each attempt to raise the fence with this function. */
 function answerRaising(raise: () => string): typeof pool {
-  const query = async (statement: string) => ({
-    rows: [[mark + (statement.includes("pg_class") ? "fences" : raise())]],
-  });
+  function answer(statement: string): string {
+    if (statement.includes("search_path")) return '["public", "public"]';
+    return statement.includes("pg_class") ? "fences" : raise();
+  }
+  const query = async (statement: string) => ({ rows: [[mark + answer(statement)]] });
   return Object.assign(new EventEmitter(), {
     totalCount: 0,
     connect: (async () => ({ query, release() {} })) as never,

@@ -1,6 +1,7 @@
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
+import { showName } from "../secrets.ts";
 import { awaitPool, type Raising } from "./busy-pool.ts";
 import { createFence, describeRefusal, type Fence } from "./fence.ts";
 import { mostNameBytes } from "./mysql-row.ts";
@@ -25,9 +26,27 @@ export interface FenceOptions {
    * @defaultValue `false`
    */
   readonly readOnlyPool?: boolean;
+  /**
+   * Lets `fence.protect` run in Galera and Group Replication. Set it only if all connections of all processes lead to
+   * one node: on another node, an old leader can still commit.
+   * @defaultValue `false`
+   */
+  readonly allowLateWritesOnOtherNodes?: boolean;
+  /**
+   * Lets the work send `call` and `execute` in MySQL and MariaDB. Set it only if none of these commits: what a procedure
+   * writes after its commit has no fence.
+   * @defaultValue `false`
+   */
+  readonly allowCommitsInProcedures?: boolean;
 }
 
-const kinds: Readonly<Record<keyof FenceOptions, Kind>> = { table: "string", create: "boolean", readOnlyPool: "risk" };
+const kinds: Readonly<Record<keyof FenceOptions, Kind>> = {
+  table: "string",
+  create: "boolean",
+  readOnlyPool: "risk",
+  allowLateWritesOnOtherNodes: "risk",
+  allowCommitsInProcedures: "risk",
+};
 
 /** How long to wait for a transaction that this user may not end, in milliseconds: about one default lease. */
 const mostForbiddenMs = 2_000;
@@ -49,9 +68,9 @@ const mostTryMs = 1_000;
  * @param pool - of the database that has your data. The election may use any other store or host
  * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own
  * @param reign - what `lead` or `runOnce` gives to the work. The signal only ends a wait for a lock or for the pool
- * @throws HostError `fenced` if the fence has a higher epoch; `transaction` if it stays locked, or if the pool does not
- * answer; `option` if an argument is wrong, the table is missing, or `readOnlyPool` is not true of the pool;
- * the reason of the signal; or the error of the client
+ * @throws HostError `fenced` if the fence has a higher epoch; `transaction` if it stays locked, if the pool does not
+ * answer, or if MySQL has `read_only`; `option` if an argument is wrong, the table is missing, or `readOnlyPool` is not
+ * true of the pool; the reason of the signal; or the error of the client
  * @example
  * ```ts
  * import { type FencePool, raiseFence, type StoreElector } from "interregnum/hosts/store";
@@ -71,7 +90,7 @@ export async function raiseFence<Client>(
   options: FenceOptions = {},
 ): Promise<Fence<Client>> {
   const place = checkPlace(name, options);
-  const database = recognisePool(pool, place.isReadOnly);
+  const database = recognisePool(pool, place);
   const epoch = checkEpoch(reign);
   const raising = { database, place, epoch, signal: reign.signal };
   const row = await awaitPool(() => database.openRow(place), raising);
@@ -113,25 +132,28 @@ function checkPlace(name: unknown, options: FenceOptions): RowPlace {
     table = "interregnum_fences",
     create = true,
     readOnlyPool = false,
+    allowLateWritesOnOtherNodes: usesOneNode = false,
+    allowCommitsInProcedures: allowsCalls = false,
   } = readOptions(options, kinds, describeCaller("raiseFence"));
   // In UTF-8, all halves of surrogate pairs become the same character.
   const isPlain = typeof name === "string" && /^[^\0\p{Surrogate}]+$/u.test(name);
   if (!isPlain || Buffer.byteLength(name) > mostNameBytes) {
-    const shown = typeof name === "string" ? JSON.stringify(name.slice(0, 40)) : `of type ${typeof name}`;
+    const shown = typeof name === "string" ? showName(name).slice(0, 40) : `of type ${typeof name}`;
     const remedy = `Give a text of 1 to ${mostNameBytes} bytes, without U+0000, as the second argument.`;
     throw new HostError("option", `raiseFence: the name is ${shown}\n${remedy}`);
   }
   if (!/^[^.\0]+(\.[^.\0]+)?$/.test(table)) {
-    throw new HostError("option", `raiseFence: table is ${JSON.stringify(table)}\nGive a name such as app.fences.`);
+    throw new HostError("option", `raiseFence: table is ${showName(table)}\nGive a name such as app.fences.`);
   }
-  return { table, name, create, isReadOnly: readOnlyPool };
+  return { table, name, create, isReadOnly: readOnlyPool, usesOneNode, allowsCalls };
 }
 
 function checkEpoch(reign: unknown): number {
   if (typeof reign !== "object" || reign === null) {
     const remedy =
       "Give what lead() or runOnce gives to the work, or { epoch }. A process that does not lead has none.";
-    throw new HostError("option", `raiseFence: the reign is ${String(reign)}\n${remedy}`);
+    const shown = typeof reign === "string" || typeof reign === "function" ? `of type ${typeof reign}` : String(reign);
+    throw new HostError("option", `raiseFence: the reign is ${shown}\n${remedy}`);
   }
   const epoch: unknown = Reflect.get(reign, "epoch");
   if (typeof epoch === "number" && Number.isSafeInteger(epoch) && epoch >= 0) return epoch;

@@ -44,7 +44,7 @@ export type Check = "first" | "last";
 export interface RowLock {
   /** The epoch in the row; `null` if there is no row. */
   readonly epoch: number | null;
-  /** Whether statements still go into the transaction that has the lock. */
+  /** Whether statements still go into the transaction that has the lock. Throws if that must not be committed. */
   isHeld(check: Check): Promise<boolean>;
   /** Whether it is certain that the transaction was rolled back, after its commit has failed with this error. */
   wasRolledBack(error: unknown): Promise<boolean>;
@@ -54,7 +54,7 @@ export interface RowLock {
   forget?(): void;
 }
 
-/** The place of a row, from the arguments of `raiseFence`. */
+/** The place of a row and the options of its fence, from the arguments of `raiseFence`. */
 export interface RowPlace {
   readonly table: string;
   readonly name: string;
@@ -62,6 +62,10 @@ export interface RowPlace {
   readonly create: boolean;
   /** Whether the user has said that the pool is read-only by default. */
   readonly isReadOnly: boolean;
+  /** Whether the user has said that all connections lead to one node of a cluster. */
+  readonly usesOneNode: boolean;
+  /** Whether the user has said that no procedure commits. */
+  readonly allowsCalls: boolean;
 }
 
 /** How long an open transaction of an earlier leader may take to end by itself, in milliseconds. */

@@ -12,14 +12,16 @@
  */
 import { randomUUID } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
-import { type Adopted, describeLateStatement, warnOfUnguarded } from "./database.ts";
+import { type Adopted, describeLateStatement, describeUnguarded, EarlyEnd, RefusedCommit } from "./database.ts";
 import type { Run } from "./row.ts";
-import { beginning, committing, ending, readText, removeComments } from "./statements.ts";
+import type { Dialect } from "./sql-tokens.ts";
+import { type Effect, findEffect, readText } from "./statements.ts";
 
 type Method = (...values: unknown[]) => unknown;
 
 /** How the connections of one client differ. */
 export interface Driver {
+  readonly dialect: Dialect;
   /** The methods that send a statement. */
   readonly senders: readonly string[];
   /** All connections of a pool, also those that are lent; `undefined` for an unknown version of the client. */
@@ -57,8 +59,12 @@ function watchPool(pool: object, driver: Driver): void {
   });
 }
 
-/** Finds the connection behind `run` by a comment in its first statement, or warns that it is not found. */
-export function adoptWatched(pool: object, driver: Driver, run: Run): Adopted {
+/**
+ * Finds the connection behind `run` by a comment in its first statement.
+ *
+ * @param harmless - the effects that cannot end the transaction
+ */
+export function adoptWatched(pool: object, driver: Driver, run: Run, harmless: readonly Effect[]): Adopted {
   watchPool(pool, driver);
   let connection: WatchedConnection | undefined;
   let isFirst = true;
@@ -69,6 +75,7 @@ export function adoptWatched(pool: object, driver: Driver, run: Run): Adopted {
       const unique = randomUUID();
       expected.set(unique, (found) => {
         connection = found;
+        found.noteProtection(harmless);
       });
       try {
         return await run(`${statement} /* interregnum ${unique} */`);
@@ -76,8 +83,11 @@ export function adoptWatched(pool: object, driver: Driver, run: Run): Adopted {
         expected.delete(unique);
       }
     },
-    prepare: async () => (connection === undefined ? warnOfUnguarded() : connection.turnAutocommitOff(run)),
-    hasEnded: () => connection?.isShut === true,
+    async prepare() {
+      if (connection === undefined) throw describeUnguarded(driver.dialect);
+      await connection.turnAutocommitOff(run);
+    },
+    findFault: () => (connection?.isShut ? new EarlyEnd() : undefined),
     succeed: () => connection?.noteSuccess(),
   };
 }
@@ -92,6 +102,7 @@ class WatchedConnection {
   /** Those of them that belong to the current transaction. */
   #unfinishedNow = 0;
   #isAutocommitOff = false;
+  #harmless: readonly Effect[] = [];
 
   constructor(connection: object, driver: Driver) {
     this.#connection = connection;
@@ -111,6 +122,12 @@ class WatchedConnection {
     await run(autocommit.off);
   }
 
+  noteProtection(harmless: readonly Effect[]): void {
+    this.#harmless = harmless;
+    this.#unfinished += 1;
+    this.#unfinishedNow += 1;
+  }
+
   noteSuccess(): void {
     this.#unfinished -= 1;
     this.#unfinishedNow -= 1;
@@ -125,26 +142,27 @@ class WatchedConnection {
 
   #send(send: Method, values: readonly unknown[]): unknown {
     const text = readText(values[0]);
-    const found = expected.size === 0 ? undefined : expected.get(markPattern.exec(text)?.[0] ?? "");
-    if (found !== undefined) this.#noteProtection(found);
+    if (expected.size > 0) expected.get(markPattern.exec(text)?.[0] ?? "")?.(this);
     if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(send, this.#connection, values);
-    const bare = removeComments(text);
-    if (this.#unfinished > 0) this.#admit(bare);
+    const effect = findEffect(text, this.#driver.dialect);
+    if (this.#unfinished > 0) this.#admit(effect);
     const result = Reflect.apply(send, this.#connection, values);
-    if (this.#unfinished === 0 && ending.test(bare)) this.#restoreAutocommit();
+    if (this.#unfinished === 0 && isEnd(effect)) this.#restoreAutocommit();
     return result;
   }
 
   /** Throws if the statement could be committed outside of the fence, or could commit such a one. */
-  #admit(text: string): void {
-    const isBeginning = beginning.test(text);
-    // In MySQL, the beginning of a transaction commits the one before.
-    const commits = committing.test(text) || (isBeginning && this.#isAutocommitOff);
-    if (commits && this.#unfinishedNow > 0) throw describeEarlyCommit();
-    if (isBeginning || ending.test(text)) {
-      this.isShut = !isBeginning;
+  #admit(effect: Effect): void {
+    const isProtecting = this.#unfinishedNow > 0;
+    if (isProtecting && effect !== "rollback") {
+      if (effect === "commit") throw describeEarlyCommit();
+      if (!this.#harmless.includes(effect)) throw new RefusedCommit(effect);
+    } else if (effect === "begin" || isEnd(effect)) {
+      this.isShut = effect !== "begin";
       this.#unfinishedNow = 0;
-    } else if (this.isShut) throw describeLateStatement();
+      return;
+    }
+    if (this.isShut) throw describeLateStatement();
   }
 
   /** The statement follows the end of the transaction in the client's queue, and so precedes those of the next user. */
@@ -155,12 +173,10 @@ class WatchedConnection {
       if (error) connection.destroy();
     });
   }
+}
 
-  #noteProtection(found: (connection: WatchedConnection) => void): void {
-    found(this);
-    this.#unfinished += 1;
-    this.#unfinishedNow += 1;
-  }
+function isEnd(effect: Effect): boolean {
+  return effect === "commit" || effect === "rollback";
 }
 
 function describeEarlyCommit(): HostError {

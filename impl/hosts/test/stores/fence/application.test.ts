@@ -106,7 +106,7 @@ describe.skipIf(isPassedOver)("A fence", () => {
     const execute = await fence.transaction(async (client) => {
       const { connection } = Object(client);
       const prepare = promisify(connection.prepare.bind(connection));
-      await expect(prepare("no statement")).rejects.toThrow("syntax");
+      await expect(prepare("select from")).rejects.toThrow("syntax");
       const statement = await prepare(`update ${name} set total = total + 1`);
       const addOne = promisify(statement.execute.bind(statement));
       await addOne();
@@ -148,23 +148,25 @@ describe.skipIf(isPassedOver)("A fence", () => {
     },
   );
 
-  test.each(lenders)("warns in %s if protect cannot guard the connection", async (place, driver) => {
-    const { ask, open, pool, name, read, add } = await setUp(place, driver);
-    vi.mocked(warn).mockClear();
-    const fence = await raiseFence(pool, name, { epoch: 1 });
-    const client = await borrow(await open());
-    await ask(client, "begin");
-    await fence.protect(
-      (statement) => ask(client, statement),
-      () => add(client),
-    );
-    await ask(client, "commit");
-    client.release();
-    expect(await read()).toBe(1);
-    expect(vi.mocked(warn).mock.calls.map(([, { message }]) => message)).toEqual([
-      expect.stringContaining("readOnlyPool"),
-    ]);
-  });
+  test.each([
+    [...lenders[0], false, "transaction"],
+    [...lenders[0], true, "done"],
+    [...lenders[1], false, "transaction"],
+    [...lenders[1], true, "transaction"],
+  ] as const)(
+    "runs protect on another pool of %s only if the server refuses late writes (%#)",
+    async (place, driver, isReadOnly, code) => {
+      const { ask, open, name, read, add } = await setUp(place, driver);
+      const fence = await raiseFence(await open({ isReadOnly }), name, { epoch: 1 }, { readOnlyPool: isReadOnly });
+      const client = await borrow(await open({ isReadOnly }));
+      const run: Run = (statement) => ask(client, statement);
+      await run("begin");
+      const outcome = await findCode(fence.protect(run, () => add(client)));
+      await run("commit");
+      client.release();
+      expect([outcome, await read()]).toEqual([code, code === "done" ? 1 : 0]);
+    },
+  );
 
   test.each([
     ["PostgreSQL", "node-postgres", pg],

@@ -3,7 +3,6 @@
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Fence, type Isolation, raiseFence } from "../../../store/index.ts";
-import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { hasGalera, startGalera, startGroup } from "../servers/mysql-clusters.ts";
 import type { Server } from "../servers/servers.ts";
@@ -11,10 +10,9 @@ import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2, type Settings } from "./pools.ts";
 import { createLatch, findCode, isPassedOver, protect, servers, setUp } from "./set-up.ts";
 
-vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
-
 const driver = mysql2("mysql2/promise");
 const { ask } = driver;
+const oneNode = { allowLateWritesOnOtherNodes: true };
 const lacksGalera = !hasGalera && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 
 /** The codes of a transaction that is rolled back. A node that lags behind cannot see the later epoch yet. */
@@ -37,7 +35,7 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     const { open, pool, name, read } = given;
     const far = await open({}, nodes[1]!.port);
     await ask(pool, `create table ${name}_events (id int primary key)`);
-    const old = await raiseFence(pool, name, { epoch: 1 });
+    const old = await raiseFence(pool, name, { epoch: 1 }, oneNode);
     await eventually(async () => expect(await readEpoch(far, name)).toBe(1));
 
     /** Writes so much on the second node that the first one applies later writes only after a while. */
@@ -268,16 +266,23 @@ describe.skipIf(isPassedOver || lacksGalera).each([
     expect(await findCode(ask(late, "rollback"))).toBe("done");
   });
 
-  test("protect warns that it needs one node, and fence.transaction does not warn", async () => {
-    const { pool, old, read, add } = await lead();
-    vi.mocked(warn).mockClear();
-    await old.transaction(add);
-    expect(warn).not.toHaveBeenCalled();
+  test("protect needs the option for one node, and fence.transaction does not", async () => {
+    const { pool, name, old, read, add } = await lead();
+    const plain = await raiseFence(pool, name, { epoch: 1 });
+    await expect(protect(pool, plain, expect.unreachable)).rejects.toMatchObject({
+      code: "option",
+      message: expect.stringMatching(/another node\n.*fence\.transaction.*allowLateWritesOnOtherNodes/),
+    });
+    await plain.transaction(add);
     await protect(pool, old, add);
-    expect(vi.mocked(warn).mock.calls.map(([, { message }]) => message)).toEqual([
-      expect.stringMatching(/^fence\.protect .* one node\n.*fence\.transaction/),
-    ]);
     expect(await read()).toBe(2);
+  });
+
+  test.each(["truncate TOTAL", "call TOTAL()"])("%s is refused before it commits", async (statement) => {
+    const { pool, name, old, read, add } = await lead();
+    await ask(pool, `create procedure ${name}() commit`);
+    const outcome = old.transaction((client) => add(client).then(() => ask(client, statement.replace("TOTAL", name))));
+    expect([await findCode(outcome), await read()]).toEqual(["transaction", 0]);
   });
 
   test("protect writes no lane, and only a row without the number of a node", async () => {
@@ -294,7 +299,7 @@ describe.skipIf(isPassedOver || lacksGalera).each([
   )("after $calls on one connection, a node that lags refuses its fence.transaction", async ({ calls }) => {
     const { open, far, name, write, causeLag, readTotals } = await lead();
     const single = await open({ size: 1 });
-    const old = await raiseFence(single, name, { epoch: 1 });
+    const old = await raiseFence(single, name, { epoch: 1 }, oneNode);
     for (const call of calls) await (call === "protect" ? protect(single, old, () => {}) : old.transaction(() => {}));
     await causeLag();
     await raiseFence(far, name, { epoch: 2 });
@@ -384,4 +389,16 @@ describe.skipIf(isPassedOver || lacksGalera).each([
       expect(await Promise.all(running)).toEqual(["done", "done", "done"]);
     },
   );
+
+  // This comes last, since it changes the group.
+  if (place === "MySQL")
+    test("protect needs no option with a single primary that first applies the writes of the old one", async () => {
+      const { open, pool, name, read, add } = await lead();
+      await ask(pool, "select group_replication_switch_to_single_primary_mode(@@server_uuid)");
+      const single = await open({ size: 1 });
+      const fence = await raiseFence(single, name, { epoch: 1 });
+      await protect(single, fence, add);
+      await ask(single, "set group_replication_consistency = 'EVENTUAL'");
+      expect([await findCode(protect(single, fence, add)), await read()]).toEqual(["option", 1]);
+    });
 });

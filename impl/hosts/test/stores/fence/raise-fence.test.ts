@@ -341,8 +341,9 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       const fence = await raiseFence(await open({}, proxy.port), name, { epoch: 1 });
       const outcome = fence.transaction(async (client) => {
         await add(client);
-        // One request asks whether the transaction is still open. The next one is the commit.
-        void proxy.pauseAfter(1).then(() => proxy.close());
+        // One request asks whether the transaction is still open, one for `read_only`, and one is `xa end`.
+        const beforeCommit = { PostgreSQL: 1, PgBouncer: 1, MySQL: 2, MariaDB: 3 }[place];
+        void proxy.pauseAfter(beforeCommit).then(() => proxy.close());
       });
       expect(await findCode(outcome)).toBe("commit-unknown");
     });
@@ -454,7 +455,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     expect(await ask(pool, "select 1 as one")).toEqual([{ one: 1 }]);
   });
 
-  test("creates a table in the schema of a login only if that schema is named", async () => {
+  test("uses a table in the schema of a login only if that schema is named", async () => {
     const { ask, open, pool, name } = await setUp("PostgreSQL", pg);
     const table = `${name}_fences`;
     for (const [user, epoch] of [
@@ -465,7 +466,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       const own = await open({ user });
       await expect(raiseFence(own, name, { epoch }, { table })).rejects.toThrow("search_path");
       await raiseFence(own, name, { epoch }, { table: `${user}.${table}` });
-      expect(await findCode(raiseFence(own, name, { epoch }, { table }))).toBe("done");
+      await expect(raiseFence(own, name, { epoch }, { table })).rejects.toThrow(`fences in ${user}.${table}`);
     }
     await ask(pool, "alter user blue set search_path = blue");
     const alone = await open({ user: "blue" });
@@ -521,27 +522,30 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     expect(await read()).toBe(2);
   });
 
-  test("protect refuses the transactions of postgres.js 3 that it cannot guard", async () => {
-    const { ask, open, pool, name } = await setUp("PostgreSQL", postgresJs("postgres-3"));
-    const protect = (fence: Fence<Client>, sql: Client): Promise<unknown> =>
-      findCode(
-        fence.protect(
-          (statement) => ask(sql, statement),
-          () => {},
-        ),
-      );
-    const fence = await raiseFence(pool, name, { epoch: 1 });
-    const overPg = await raiseFence((await setUp("PostgreSQL", pg)).pool, name, { epoch: 1 });
-    const other = Object(await open());
-    expect(await other.begin((sql: Client) => protect(fence, sql))).toBe("transaction");
-    expect(await other.begin((sql: Client) => protect(overPg, sql))).toBe("transaction");
-    const reserved = await Object(pool).reserve();
-    await ask(reserved, "begin");
-    expect(await protect(fence, reserved)).toBe("transaction");
-    await ask(reserved, "rollback");
-    reserved.release();
-    expect(await Object(pool).begin((sql: Client) => protect(fence, sql))).toBe("done");
-  });
+  test.each(["postgres", "postgres-3"] as const)(
+    "protect refuses the transactions of %s that it cannot guard",
+    async (version) => {
+      const { ask, open, pool, name } = await setUp("PostgreSQL", postgresJs(version));
+      const protect = (fence: Fence<Client>, sql: Client): Promise<unknown> =>
+        findCode(
+          fence.protect(
+            (statement) => ask(sql, statement),
+            () => {},
+          ),
+        );
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const overPg = await raiseFence((await setUp("PostgreSQL", pg)).pool, name, { epoch: 1 });
+      const other = Object(await open());
+      expect(await other.begin((sql: Client) => protect(fence, sql))).toBe("transaction");
+      expect(await other.begin((sql: Client) => protect(overPg, sql))).toBe("transaction");
+      const reserved = await Object(pool).reserve();
+      await ask(reserved, "begin");
+      expect(await protect(fence, reserved)).toBe("transaction");
+      await ask(reserved, "rollback");
+      reserved.release();
+      expect(await Object(pool).begin((sql: Client) => protect(fence, sql))).toBe("done");
+    },
+  );
 
   test("gets past a paused leader although statement_timeout is shorter than its wait", async () => {
     const { ask, open, pool, name, stall } = await setUp("PostgreSQL", pg);

@@ -25,12 +25,11 @@ describe.skipIf(isPassedOver)("With readOnlyPool", () => {
     });
 
     if (place === "PostgreSQL")
-      test.each(["end", "select 1; commit"])("the server refuses a write after the work's own %s", async (end) => {
+      test.each(["end", "select 1; commit"])("nothing is written after the work's own %s", async (end) => {
         const { ask, open, name, read, add } = await setUp(place, driver);
         const fence = await raiseFence(await open({ isReadOnly: true }), name, { epoch: 1 }, { readOnlyPool });
         const outcome = fence.transaction((client) => ask(client, end).then(() => add(client)));
-        await expect(outcome).rejects.toThrow(/read.only/i);
-        expect(await read()).toBe(0);
+        expect([await findCode(outcome), await read()]).toEqual(["transaction", 0]);
       });
 
     test("the option must be true of the pool, and nothing is made writable without it", async () => {

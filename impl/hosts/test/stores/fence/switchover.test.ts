@@ -3,16 +3,11 @@
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { raiseFence } from "../../../store/index.ts";
-import { warn } from "../../../warnings.ts";
 import { askMysql } from "../servers/kinds/mysql.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
-import { startProxy } from "../servers/proxy.ts";
 import type { Server } from "../servers/servers.ts";
-import { eventually } from "../servers/tools.ts";
 import { type Client, mysql2 } from "./pools.ts";
 import { findCode, isPassedOver, protect } from "./set-up.ts";
-
-vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
 const { ask, open } = mysql2("mysql2/promise");
 let names = 0;
@@ -115,53 +110,55 @@ describe.skipIf(isPassedOver).each([
     });
   });
 
-  test("a commit that read_only refuses gives the error of the server", async () => {
-    const { name, charge, countCharges } = await switchOver("app", false);
-    await askMysql(old.port, "set global read_only = 0");
-    const pool = await open(old.port, { user: "app" });
-    onTestFinished(() => void pool.end());
-    const fence = await raiseFence(pool, name, { epoch: 1 });
-    const outcome = fence.transaction(async (client) => {
-      await charge(client);
-      await askMysql(old.port, "set global read_only = 1");
-    });
-    expect([await findCode(outcome), await countCharges()]).toEqual(["ER_OPTION_PREVENTS_STATEMENT", [0, 0]]);
-  });
-
-  describe("while the address still leads to the read-only server,", () => {
-    async function stay(user: string) {
+  describe.each(["app", "root"])("while the address still leads to the old primary, the user %s", (user) => {
+    const demote = () => askMysql(old.port, "set global read_only = 1");
+    async function stay() {
       const given = await switchOver(user, false);
-      const proxy = await startProxy(old.port);
-      const address = { port: proxy.port };
-      const pool = await open(0, { user, size: 1, more: { stream: () => connect(address.port, "127.0.0.1") } });
-      onTestFinished(() => Promise.resolve(pool.end()).then(proxy.close));
-      return { ...given, pool, proxy, address };
+      await askMysql(old.port, "set global read_only = 0");
+      const pool = await open(old.port, { user, size: 1 });
+      onTestFinished(() => void pool.end());
+      return { ...given, pool, fence: await raiseFence(pool, given.name, { epoch: 1 }) };
     }
 
-    test("the server refuses an ordinary user", async () => {
-      const { pool, name } = await stay("app");
-      expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("ER_OPTION_PREVENTS_STATEMENT");
+    test("raises no fence there, and creates no table", async () => {
+      const { pool, name } = await stay();
+      await demote();
+      for (const table of ["interregnum_fences", name]) {
+        await expect(raiseFence(pool, name, { epoch: 2 }, { table })).rejects.toThrow("Connect to the primary");
+      }
+      expect(await askMysql(old.port, "show tables like ?", name)).toEqual([]);
+      expect(await askMysql(old.port, "select 1 from interregnum_fences where name = ? and epoch = 2", name)).toEqual(
+        [],
+      );
     });
 
-    test("a privileged user works there with a warning, and without a login for each transaction", async () => {
-      const { pool, proxy, name, charge, countCharges } = await stay("root");
-      vi.useFakeTimers({ toFake: ["performance"] });
-      onTestFinished(() => void vi.useRealTimers());
-      vi.mocked(warn).mockClear();
-      const fence = await raiseFence(pool, name, { epoch: 2 });
-      await fence.transaction(charge);
-      await protect(pool, fence, charge);
-      expect([await countCharges(), proxy.opened]).toEqual([[2, 0], 2]);
-      expect(vi.mocked(warn).mock.lastCall?.[1].message).toContain("read_only");
+    test.each([
+      ["transaction", "before"],
+      ["transaction", "during"],
+      ["protect", "before"],
+      ["protect", "during"],
+    ])("commits nothing in fence.%s if the server is demoted %s the work", async (method, when) => {
+      const { pool, fence, charge, countCharges } = await stay();
+      if (when === "before") await demote();
+      const work = (client: Client) => charge(client).then(demote);
+      await expect(method === "protect" ? protect(pool, fence, work) : fence.transaction(work)).rejects.toThrow(
+        "read-only",
+      );
+      expect(await countCharges()).toEqual([0, 0]);
     });
 
-    test("a privileged user follows once the address has moved", async () => {
-      const { pool, address, name, charge, countCharges } = await stay("root");
-      const fence = await raiseFence(pool, name, { epoch: 1 });
-      address.port = next.port;
-      await eventually(() => expect(fence.transaction(() => {})).rejects.toThrow("read-only"));
-      await fence.transaction(charge);
-      expect(await countCharges()).toEqual([0, 1]);
-    });
+    if (user === "app")
+      test("gets the error of the server for a commit that read_only refuses", async () => {
+        const { pool, fence, charge, countCharges } = await stay();
+        const lent = await Object(pool).getConnection();
+        const query = lent.query.bind(lent);
+        lent.query = async (statement: string) => {
+          if (/^(xa )?commit/.test(statement)) await demote();
+          return query(statement);
+        };
+        vi.spyOn(Object(pool), "getConnection").mockResolvedValueOnce(lent);
+        const outcome = await findCode(fence.transaction(charge));
+        expect([outcome, await countCharges()]).toEqual(["ER_OPTION_PREVENTS_STATEMENT", [0, 0]]);
+      });
   });
 });
