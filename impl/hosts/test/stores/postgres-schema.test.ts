@@ -43,7 +43,7 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
     async (table: string, { user = "postgres", path }: Login): Promise<Store> => {
       const connection = path === undefined ? {} : { search_path: path };
       const { sql, close } = await openPostgresJs(name, server.port, { user, connection });
-      onTestFinished(close);
+      onTestFinished(async () => void (await close()));
       return postgresJs((await client<{ default: never }>(name)).default, sql, { table, timeoutMs });
     };
 
