@@ -56,14 +56,12 @@ test("An object with only a protocol is a model, even if it is a module", async 
   await expect(inMemory({ [Symbol.toStringTag]: "Module", protocol: raft })).resolves.toBeDefined();
 });
 
-test.each([
-  [{ algorithm: undefined, isMessage }, [expect.stringMatching(/algorithm is undefined\n.*its import/)]],
-  [{ algorithm: undefined, isMessage: undefined }, []],
-])("createElector runs its default without an algorithm, and warns if isMessage is there: %#", async (more, warned) => {
+test("createElector runs its default without an algorithm, unless isMessage hints at a wrong import", async () => {
   const fleet = new Fleet();
-  await fleet.start([1], [1], more);
+  const wrong = fleet.start([1], [1], { algorithm: undefined, isMessage });
+  await expect(wrong).rejects.toThrow(/algorithm is undefined\n.*its import/);
+  await fleet.start([1], [1], { algorithm: undefined, isMessage: undefined });
   await fleet.whenReady([1]);
-  expect(fleet.warnings).toEqual(warned);
 });
 
 test.each<[string, unknown, RegExp]>([

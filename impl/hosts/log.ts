@@ -35,7 +35,13 @@ export interface BootEntry<V extends Vocabulary = Vocabulary> {
   readonly processes: readonly ProcessId[];
   readonly parameters: V["Parameters"];
   /** Present if the steps are those of the reducer that agrees on the voters: what that has got besides `parameters`. */
-  readonly voters?: { readonly identity: string; readonly clock: number; readonly firstEpoch: number | null };
+  readonly voters?: {
+    readonly identity: string;
+    readonly clock: number;
+    readonly firstEpoch: number | null;
+    /** Absent in the logs of an earlier reducer, whose steps differ. */
+    readonly mayOverride?: boolean;
+  };
   readonly incarnation: number;
   /** The value on the disk; absent if there was none. */
   readonly durable?: V["Durable"];

@@ -27,6 +27,11 @@ function closeAtTheEnd(all: readonly { close(): Promise<unknown> }[]): void {
   });
 }
 
+/** A process without voters ignores a request to campaign. It saves them in its second write. */
+function hasJoined({ connected, counters }: Elector): boolean {
+  return connected.length === 2 && counters.writes >= 2;
+}
+
 /** A proxy that chose its own port could take one on which a process is about to listen. */
 function startProxyAt(port: number, target: number): Promise<TestProxy> {
   return startProxy(target, { host: "127.0.0.1", port });
@@ -49,7 +54,7 @@ async function begin(options: object = {}, length = tickMs): Promise<Three> {
     electors.push(await createElector({ id, processes, dataDir, tickMs: length, parameters, ...common }));
   }
   closeAtTheEnd([...electors, ...proxies.values()]);
-  await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
+  await until("all are connected, and know the voters", () => electors.every(hasJoined));
   electors[0]!.ask({ type: "campaign" });
   await until("all follow process 1", () => electors.every(({ leadership }) => leadership.leader === 1));
   return { electors, cut: (a, b) => Promise.all([`${a} ${b}`, `${b} ${a}`].map((key) => proxies.get(key)!.close())) };
@@ -96,7 +101,7 @@ async function beginBehindOne(
     ports.map((port, i) => createElector({ ...options, id: i + 1, listen: `127.0.0.1:${port}` })),
   );
   closeAtTheEnd([...electors, ...proxies]);
-  await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
+  await until("all are connected, and know the voters", () => electors.every(hasJoined));
   electors[2]!.ask({ type: "campaign" });
   await until("process 3 leads", () => electors.every(({ leadership }) => leadership.leader === 3));
   return { electors, proxy: proxies[2]! };

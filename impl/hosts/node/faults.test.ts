@@ -78,6 +78,9 @@ describe("a connection", () => {
     const toFirst = await forgetful(Number(processes[1]!.split(":")[1]));
     const toSecond = await forgetful(Number(processes[2]!.split(":")[1]));
     const dataDir = scratch();
+    const founders = await Promise.all([1, 2, 3].map((id) => begun({ id, processes, dataDir })));
+    expect(await until(() => followed(founders), 20_000)).toBe(true);
+    await Promise.all(founders.map((elector) => elector.close()));
     // Process 3 is down, so 1 and 2 need each other.
     const first = await begun({
       id: 1,
@@ -214,8 +217,9 @@ describe("processes that were started differently", () => {
   }, async () => {
     const processes = await addresses(3);
     const errors: unknown[] = [];
-    const electors = await Promise.all([1, 2].map((id) => begun({ id, processes, dataDir: scratch() })));
+    const electors = await Promise.all([1, 2, 3].map((id) => begun({ id, processes, dataDir: scratch() })));
     expect(await until(() => followed(electors), 20_000)).toBe(true);
+    await electors[2]!.close();
     const { raftProductionModelWith } = await import("../../algorithms/raft-production/model.ts");
     const { isRaftProductionMessage: isMessage } = await import("../../../spec/algorithms/raft-production/messages.ts");
     const other = await createElector({
@@ -240,6 +244,9 @@ describe("processes that were started differently", () => {
     const processes = await addresses(3);
     const dataDir = scratch();
     const parameters = { ...plainParameters, preVote: true };
+    const first = await Promise.all([1, 2, 3].map((id) => begun({ id, processes, dataDir })));
+    expect(await until(() => followed(first), 20_000)).toBe(true);
+    await Promise.all(first.map((elector) => elector.close()));
     const old = await begun({ id: 1, processes, dataDir });
     const moved = await Promise.all([2, 3].map((id) => begun({ id, processes, dataDir, parameters })));
     expect(await until(() => followed(moved), 20_000)).toBe(true);

@@ -22,10 +22,12 @@ async function start(id: number, ports: readonly (number | undefined)[], said: s
   return elector;
 }
 
-async function found(ports: readonly (number | undefined)[], said: string[] = []): Promise<readonly Elector[]> {
-  const pair = [await start(1, ports, said), await start(2, ports, said)];
-  await until(() => pair.every(({ isReady }) => isReady));
-  return pair;
+/** Founds a cluster of the first two processes. A third one in the list takes part in that, and is then gone. */
+async function found(ports: readonly number[], said: string[] = []): Promise<readonly Elector[]> {
+  const all = await Promise.all(ports.map((_, index) => start(index + 1, ports, said)));
+  await until(() => all.every(({ isReady }) => isReady));
+  await all[2]?.close();
+  return all.slice(0, 2);
 }
 
 test("A new installation on a reused address joins no stranger, and disturbs none", {
@@ -33,11 +35,11 @@ test("A new installation on a reused address joins no stranger, and disturbs non
 }, async () => {
   const [a, b, reused, c, d] = await freePorts(5);
   const said: string[] = [];
-  const ours = await found([a, b, reused], said);
+  const ours = await found([a!, b!, reused!], said);
   const stranger = await start(3, [c, d, reused]);
   await until(() => stranger.counters.refused["another cluster"]);
   expect(stranger.connected).toEqual([]);
-  await found([c, d, reused]);
+  for (const id of [1, 2]) await start(id, [c, d, reused]);
   await until(() => stranger.isReady && said.includes("members"));
   expect(ours.flatMap(({ connected }) => connected)).not.toContain(3);
   expect(said).not.toContain("duplicate");
@@ -45,7 +47,7 @@ test("A new installation on a reused address joins no stranger, and disturbs non
 
 test("A replaced machine joins from a new address", { tags: ["long", "gate"] }, async () => {
   const [a, b, old, moved] = await freePorts(4);
-  await found([a, b, old]);
+  await found([a!, b!, old!]);
   const replaced = await start(3, [a, b, moved]);
   await until(() => replaced.isReady && replaced.connected.length === 2);
   expect(replaced.counters.refused["another cluster"]).toBeUndefined();
@@ -53,7 +55,7 @@ test("A replaced machine joins from a new address", { tags: ["long", "gate"] }, 
 
 test("A newcomer learns the address of a voter that it does not list", { tags: ["long", "gate"] }, async () => {
   const [a, b, c] = await freePorts(3);
-  await found([a, b]);
+  await found([a!, b!]);
   const newcomer = await start(3, [a, undefined, c]);
   await expect.poll(() => newcomer.connected, { timeout: 30_000 }).toEqual([1, 2]);
 });

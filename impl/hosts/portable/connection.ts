@@ -87,8 +87,6 @@ export const silentBeats = 4;
 
 /** One connection, from the moment when it was opened or accepted. */
 export class Connection {
-  /** Whether the other end has gone on after its hello, even if that hello was lost. */
-  hasAnswered = false;
   readonly #channel: Channel;
   readonly #party: Party;
   readonly #reports: ConnectionReports;
@@ -254,7 +252,6 @@ export class Connection {
   }
 
   #take(frame: Frame): void {
-    this.hasAnswered ||= frame.kind !== "hello";
     const why = this.#whyNot(frame) ?? this.#taken(frame);
     if (frame.kind === "observe") this.#isObserved = true;
     if (why === null) return;

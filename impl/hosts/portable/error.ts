@@ -38,12 +38,6 @@ export function describeOtherVersion(self: string, other: string): HostError {
   );
 }
 
-/** The warning after the removal of a majority, if `firstEpoch` replaces the clock. */
-export function describeRepeatedEpochs(): HostError {
-  const what = "epochs may repeat, since the removed processes could elect without the others";
-  return new HostError("option", `${what}\nUnless firstEpoch is above their latest epoch, raise it, and restart.`);
-}
-
 /** The functions that handle errors. */
 export interface Errors {
   /** Gets an error after which the process continues. */

@@ -11,6 +11,8 @@ export interface Circumstances extends Outlook {
   readonly leadership: Leadership;
   /** Whether it transfers the lead. It then still leads for some time, but no longer reports it. */
   readonly isLeaving: boolean;
+  /** Whether it needs more processes than a majority, since it knows no cluster yet. */
+  readonly awaitsAll: boolean;
   readonly files: Pick<Files, "isStalled" | "slowness">;
   /** The last error between this process and another one; empty if there was none. */
   readonly refusal: string;
@@ -47,7 +49,8 @@ export class Herald {
       leader !== cluster.self &&
       !connected.includes(leader);
     const [before, after] = [this.#told, isGone || files.isStalled ? { leader: null } : leadership];
-    const isMeeting = !this.#hasMet && ((leader !== null && connected.length > 0) || describeMissing(now) === null);
+    const reachesEnough = !now.awaitsAll && describeMissing(now) === null;
+    const isMeeting = !this.#hasMet && ((leader !== null && connected.length > 0) || reachesEnough);
     this.#hasMet ||= isMeeting;
     this.#told = after;
     const lifecycle = this.#lifecycle();

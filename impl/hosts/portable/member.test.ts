@@ -91,8 +91,8 @@ const reports: Readonly<Record<keyof NetworkReports, Play>> = {
     return scene.startBoth();
   },
   heard(scene) {
-    scene.plant(AgreedVoters.prototype, "hear");
-    return scene.startBoth();
+    scene.plant(FixedList.prototype, "hear");
+    return scene.startBoth(fixed);
   },
   message(scene) {
     scene.plant(AgreedVoters.prototype, "read");

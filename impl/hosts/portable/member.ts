@@ -140,6 +140,7 @@ export class Member {
         connected: this.connected,
         leadership: this.#leadership,
         isLeaving: this.#transfer.over !== null,
+        awaitsAll: this.#membership.awaitsAll === true,
         files: this.#files,
         refusal: this.#reporter.lastRefusal,
       }),
@@ -208,7 +209,7 @@ export class Member {
         message: (frame) => this.#receive(frame),
         heard: (news) => {
           if (news.reigns) this.lifecycle.noteOtherReign();
-          this.#membership.hear(news);
+          this.#membership.hear?.(news);
         },
         welcomed: () => this.#guardSoon(() => this.#membership.noteConnections?.()),
         refused: (why) => this.#reporter.refuse(why),

@@ -28,6 +28,8 @@ export interface Membership {
   readonly news: Omit<News, "reigns">;
   /** Whether the start of this process may still change the voters. It is not ready until then. */
   readonly isSettling?: boolean;
+  /** Whether it cannot found a cluster, since a listed voter is not connected. */
+  readonly awaitsAll?: boolean;
   /** The storage has been read. Starts the algorithm, at once or later. */
   boot(isOutdated: () => boolean): void;
   /** The algorithm has stopped. */
@@ -49,7 +51,7 @@ export interface Membership {
   /** Why nobody leads, a line break, and the remedy; `null` unless a change of the list is the reason. */
   explainWait?(): string | null;
   /** Another process has sent a pulse. */
-  hear(news: News): void;
+  hear?(news: News): void;
   /** The connection to a process with these terms stands. */
   meet?(other: ProcessId, terms: Terms): void;
   /** The connection to a process has ended. */

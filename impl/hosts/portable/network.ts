@@ -115,8 +115,6 @@ export class Network {
   #unlisted: readonly ProcessId[] = [];
   /** The connections that the process with the higher number has opened, and that may cross a call of the other. */
   readonly #reversed: WeakSet<Connection> = new WeakSet();
-  /** When each process first greeted this one; `null` once it has sent a message, or was refused. */
-  readonly #greetedAtMs: Map<ProcessId, number | null> = new Map();
   readonly #strangers: Set<Connection> = new Set();
   /** All connections that are not closed. */
   readonly #connections: Set<Connection> = new Set();
@@ -164,12 +162,6 @@ export class Network {
   /** Whether the first call to each process has succeeded or failed. */
   get hasTriedAll(): boolean {
     return [...this.#links.values()].every(({ other, isTried }) => isTried || !this.#calls(other));
-  }
-
-  /** The listed processes that have begun to connect in the last ten seconds, and have not sent a message yet. */
-  get unheard(): readonly ProcessId[] {
-    const oldestMs = performance.now() - mostCallMs;
-    return [...this.#greetedAtMs].filter(([, atMs]) => atMs !== null && atMs > oldestMs).map(([other]) => other);
   }
 
   /** Keeps calling these processes besides the listed ones, in place of those that were given before. */
@@ -282,6 +274,11 @@ export class Network {
     const isExpected = this.#options.others.includes(to) || this.#unlisted.includes(to);
     if (isExpected || link?.connection) link?.send(toIncarnation, text);
     return true;
+  }
+
+  /** Ends the connection to a process. The terms of the next one are judged anew. */
+  hangUp(other: ProcessId): void {
+    this.#links.get(other)?.connection?.close();
   }
 
   /** Drops all traffic between this process and these ones from now on. */
@@ -406,7 +403,6 @@ export class Network {
       },
       agreed: (connection, other, terms) => {
         const refusal = this.#reports.agreed(other, terms, expected !== null);
-        if (refusal !== null && this.#greetedAtMs.has(other.id)) this.#greetedAtMs.set(other.id, null);
         if (refusal !== null || connection.isClosed) return refusal;
         // Only its terms have told the name of a process that is not listed.
         const isListed = this.#options.others.includes(other.id);
@@ -425,7 +421,6 @@ export class Network {
       message: (frame) => {
         // If the connection is not admitted yet, it may belong to a process that has to leave.
         if (this.#links.get(frame.from)?.connection !== made) return;
-        this.#greetedAtMs.set(frame.from, null);
         this.#reports.message(frame);
       },
       refused: (why) => this.#reports.refused(why),
@@ -442,7 +437,6 @@ export class Network {
         this.audience.remove(connection);
         const other = connection.other?.id ?? expected;
         if (other === null) return;
-        if (connection.hasAnswered) this.#noteGreeting(other);
         const link = this.#links.get(other);
         const stood = link?.connection === connection;
         link?.lost(connection);
@@ -470,7 +464,6 @@ export class Network {
     if ((!isListed || isReversed) && !admitsUnlisted) return "stranger";
     if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
-    this.#noteGreeting(id);
     const standing = this.#links.get(id)?.connection;
     // A process gives up its call to a lower one that has connected in the meantime. So a call that it goes on with
     // shows that it has lost the connection which it had welcomed.
@@ -478,11 +471,6 @@ export class Network {
     if (isReversed && standing?.isWelcome !== true) this.#reversed.add(connection);
     if (expected === null) connection.greet(id);
     return null;
-  }
-
-  #noteGreeting(other: ProcessId): void {
-    const isFirst = this.#options.others.includes(other) && !this.#greetedAtMs.has(other);
-    if (isFirst) this.#greetedAtMs.set(other, performance.now());
   }
 
   #isFrom(channel: Channel, other: ProcessId): boolean {

@@ -8,7 +8,7 @@ import { mostWaitMs } from "../clock.ts";
 import { findModelMistake } from "../given-algorithm.ts";
 import { findGraceMistake } from "../grace.ts";
 import { listParameterWarnings } from "../ignored-parameters.ts";
-import { type Kind, warnOfIgnored } from "../known-options.ts";
+import type { Kind } from "../known-options.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
 import type { WithNames } from "../parameter-names.ts";
@@ -79,6 +79,15 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * @defaultValue `false`
    */
   readonly allowTwoLeadersOnDisconnect?: boolean;
+  /**
+   * Whether a shorter list elects a leader without the removed voters, if these stay silent and the others have no
+   * majority. If they are only cut off, each side then has a leader. Set it for one start, after you have lost a majority.
+   *
+   * @remarks
+   * It needs the default algorithm. The removed voters must be silent for three election timeouts.
+   * @defaultValue `false`
+   */
+  readonly allowTwoLeadersOnRemoval?: boolean;
   /** The name of the cluster. Processes of other clusters are refused. @defaultValue `"interregnum"` */
   readonly cluster?: string;
   /** Gets a line when the leader or a connection changes, and for the first refusal of a kind. @defaultValue none */
@@ -107,6 +116,7 @@ export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id"
   parameters: "unknown",
   firstEpoch: "number",
   allowTwoLeadersOnDisconnect: "risk",
+  allowTwoLeadersOnRemoval: "risk",
   cluster: "string",
   log: "function",
   queueMost: "number",
@@ -211,12 +221,14 @@ function checkAlgorithm(given: GivenOptions): void {
   if (given.algorithm !== undefined) {
     const mistake = findModelMistake(given.algorithm);
     checkOption(mistake === null, mistake ?? "");
-  } else if (given.isMessage !== undefined) {
-    const remedy = "If you have given an algorithm, check the name in its import. Otherwise leave isMessage out.";
-    warnOfIgnored(
-      "createElector",
-      given,
-      `isMessage, and runs its default algorithm: algorithm is undefined\n${remedy}`,
+    checkOption(
+      given.allowTwoLeadersOnRemoval !== true,
+      "allowTwoLeadersOnRemoval needs the default algorithm\nLeave it out. With an algorithm, stop all processes to change the list.",
+    );
+  } else {
+    checkOption(
+      given.isMessage === undefined,
+      "isMessage is given, but algorithm is undefined\nIf you have given an algorithm, check the name in its import. Otherwise leave isMessage out.",
     );
   }
 }

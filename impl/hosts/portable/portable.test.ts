@@ -146,6 +146,7 @@ describe("an election over messages", () => {
       isDown ? Promise.reject(new Error("not connected")) : bus.messages.send(to, text);
     await start("a", { transport: overMessages({ ...bus.messages, send }) });
     await start("b");
+    await start("c");
     await advance(4_000);
     isDown = false;
     await advance(8_000);
@@ -235,11 +236,15 @@ test.each([true, undefined])(
   { tags: ["long", "gate"] },
   async (isSet) => {
     const called = new Set<string>();
+    const first = await start(1, { processes: [1, 2, 3] });
     for (const id of [2, 3]) {
       const transport = bus.connect();
       const connect = (to: string) => called.add(to) && transport.connect(to);
       await start(id, { processes: [1, 2, 3], transport: { ...transport, connect, connectsToAll: isSet! } });
     }
+    await advance(3_000);
+    await close(first);
+    called.clear();
     await advance(30_000);
     expect([findLeaders().length, called.has("1")]).toEqual([1, isSet === true]);
   },

@@ -262,10 +262,10 @@ describe("no leader", () => {
     const first = await start("a");
     await advance(20_000);
     expect([listCodes(errors), listCodes(warnings)]).toEqual([[], ["no-leader"]]);
-    const second = await start("b");
+    const others = [await start("b"), await start("c")];
     await advance(10_000);
     expect([first.leaderName, errors]).toEqual([expect.any(String), []]);
-    await settle(second.close());
+    await settle(Promise.all(others.map((other) => other.close())));
     await advance(20_000);
     expect(errors).toMatchObject([{ code: "no-leader", isFatal: false }]);
   });
@@ -320,6 +320,7 @@ describe("parameters", () => {
   test("are completed from the defaults, and a process that spells them out takes part, too", async () => {
     await start("a", { parameters: { leaderLease: true, preVote: undefined } });
     await start("b", { parameters: { ...hostParameters, leaderLease: true } });
+    await start("c", { parameters: { leaderLease: true } });
     await advance(5_000);
     expect([epochs.length, errors]).toEqual([1, []]);
   });

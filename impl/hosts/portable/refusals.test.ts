@@ -48,9 +48,12 @@ describe.for([
 
   test("agreed voters elect with their own majority", async () => {
     const fleet = createFleet();
+    await fleet.found(three, 1);
+    await fleet.stop(...three);
     fleet.rewrites.set(3, rewrite);
     await fleet.start(three, three);
     await advance(15_000);
+    expect(fleet.leaders).toHaveLength(1);
     expect([fleet.mostWorks, fleet.at(3).isReady, fleet.at(1).connected]).toEqual([1, false, [2]]);
     expect(fleet.errors).toContainEqual(expect.stringContaining("process 1 does not understand process 3"));
   });

@@ -51,7 +51,7 @@ function viewCluster(cluster: Cluster<Voters>, state: VotersState): Cluster<Raft
   return { self, processes, parameters: { ...parameters.raft, learners, witnesses } };
 }
 
-/** A process that begins a term skips those in which some process must not vote, or which unknown voters may have used. */
+/** A process that begins a term skips those up to its floor: a lost file or a restored backup may hide their use. */
 function skipTerms(before: VotersState, taken: Step<RaftProduction>): typeof taken {
   const [core, ...effects] = taken;
   const hasBegunTerm = core.term > before.core.term && core.role !== "follower";

@@ -14,7 +14,7 @@ export interface Introduction {
   readonly unlisted: readonly Contact[];
   /** The token of the program that answered when the sender last called the receiver's name. */
   readonly reached: string | null;
-  /** Its option of that name, or 0. */
+  /** Its option of that name, or 0. Processes of the last release refuse an introduction without it. */
   readonly firstEpoch: number;
 }
 

@@ -7,10 +7,9 @@ import type { Peer, Purpose, Roster, Voters, VotersState } from "./vocabulary.ts
 
 /** The purpose for which a process may stand at once; `null` if there is none. */
 export function findPurpose(cluster: Cluster<Voters>, state: VotersState): Purpose | null {
-  const { roster, peers, mayLead } = state;
-  if (!mayLead || !isEligible(cluster)) return null;
+  const { roster, mayLead } = state;
+  if (roster === null || !mayLead || !isEligible(cluster)) return null;
   if (yieldsToRival(cluster, state)) return null;
-  if (roster === null) return mayFound(cluster, peers) ? "found" : null;
   return roster.voters.includes(cluster.self) ? "lead" : null;
 }
 
@@ -18,31 +17,21 @@ export function findPurpose(cluster: Cluster<Voters>, state: VotersState): Purpo
 export function findLastResort(cluster: Cluster<Voters>, state: VotersState): Purpose | null {
   const { roster, peers, mayLead } = state;
   if (roster === null || yieldsToRival(cluster, state)) return null;
-  if (mayLead && isEligible(cluster)) return isDeserted(cluster, peers, roster) ? "override" : null;
+  if (mayLead && isEligible(cluster)) {
+    return cluster.parameters.mayOverride && isDeserted(cluster, peers, roster) ? "override" : null;
+  }
   const canAdmit = roster.voters.includes(cluster.self) && findNewcomer(cluster, peers, roster) !== undefined;
   return canAdmit ? "admit" : null;
 }
 
 /** Whether a process stands among the processes of its wish, and not among the voters. */
 export function standsByWish({ purpose, core }: VotersState): boolean {
-  return (purpose === "found" || purpose === "override") && core.role !== "leader";
+  return purpose === "override" && core.role !== "leader";
 }
 
 /** The processes whose votes and answers count for this one. */
 export function listElectors(cluster: Cluster<Voters>, state: VotersState): readonly ProcessId[] {
   return state.roster === null || standsByWish(state) ? wishOf(cluster) : state.roster.voters;
-}
-
-/** A majority with the same wish founds a cluster. If two groups with different wishes could, only one of them does. */
-function mayFound(cluster: Cluster<Voters>, peers: readonly Peer[]): boolean {
-  const own = wishOf(cluster);
-  const allies = listAllies(cluster, peers);
-  const hasRival = peers.some(({ wish }) => comesFirst(wish, own) && !isIndispensable(wish, allies));
-  return isMajority(own, allies) && !hasRival;
-}
-
-function comesFirst(a: readonly ProcessId[], b: readonly ProcessId[]): boolean {
-  return a.length === b.length ? a.join() < b.join() : a.length < b.length;
 }
 
 /** Whether the voters lack a majority only because the removed ones are silent. A partition looks the same. */
@@ -60,7 +49,7 @@ function isDeserted(cluster: Cluster<Voters>, peers: readonly Peer[], { voters }
 }
 
 /** This process, and those that have answered with the same wish. */
-function listAllies(cluster: Cluster<Voters>, peers: readonly Peer[]): readonly ProcessId[] {
+export function listAllies(cluster: Cluster<Voters>, peers: readonly Peer[]): readonly ProcessId[] {
   const own = wishOf(cluster);
   return [cluster.self, ...peers.filter(({ wish }) => isSameList(wish, own)).map(({ process }) => process)];
 }

@@ -1,8 +1,8 @@
-/** A process returns after the rest of its list has founded a cluster, and only some calls work. */
+/** The only voter returns after its successors have been given another cluster, and only some calls work. */
 import { expect, test } from "vitest";
 import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
 import { advance, Fleet, upTo } from "../test/fleet.ts";
-import type { Meeting, VotersState } from "./vocabulary.ts";
+import type { VotersMessage, VotersState } from "./vocabulary.ts";
 import { agreedVoters } from "./voters.ts";
 
 const three = upTo(3);
@@ -13,8 +13,12 @@ async function returnBesideRival(calls: readonly string[], more: object = {}, wa
   const fleet = new Fleet();
   await fleet.found([1], 1, more);
   await fleet.stop(1);
-  await fleet.start([2, 3], three, more);
+  await fleet.start([2, 3], [2, 3], more);
   await fleet.whenReady([2, 3]);
+  await fleet.roll([2, 3], three, more);
+  // The restarts have cost these two their majority, which their work may have outlasted.
+  await advance(fleet.windDownMs);
+  fleet.mostWorks = 1;
   fleet.canCall = (from, to) => (from !== 1 && to !== 1) || calls.includes(`${from}→${to}`);
   await fleet.start([1], three, more);
   await advance(waitMs);
@@ -22,15 +26,20 @@ async function returnBesideRival(calls: readonly string[], more: object = {}, wa
 }
 
 test.each([[["1→2", "1→3"]], [["1→2"]], [["1→3"]], [["2→1", "3→1"]], [["1→2", "3→1"]]])(
-  "With the calls %j it waits, says why, and joins when all calls work",
+  "With the calls %j it waits, says why, and joins only without its files",
   { tags },
   async (calls) => {
     const fleet = await returnBesideRival(calls);
-    expect(fleet.at(1).isReady).toBe(false);
+    const { signal } = fleet.at(fleet.leaders[0]!).reign!;
     expect(fleet.warnings).toContainEqual(expect.stringContaining("it does not stand for election"));
     fleet.canCall = () => true;
+    await advance(5_000);
+    expect([fleet.at(1).isReady, fleet.votersOf(1), fleet.votersOf(2)]).toEqual([false, [1], [2, 3]]);
+    await fleet.stop(1);
+    fleet.disks.delete(1);
+    await fleet.start([1], three);
     await fleet.expectSettled(three);
-    expect(fleet.epochs).toHaveLength(2);
+    expect(signal.aborted).toBe(false);
   },
 );
 
@@ -62,47 +71,29 @@ test("If it has met nobody and leads, it steps down at its first call", { tags }
   fleet.canCall = (_, to) => to !== 1;
   await advance(600);
   expect([fleet.leaders.length, fleet.leaders.includes(1)]).toEqual([1, false]);
-  fleet.canCall = () => true;
-  await advance(3_000);
-  expect([fleet.leaders.length, fleet.votersOf(1)]).toEqual([1, three]);
 });
 
-const parameters = { raft: hostParameters, identity: "unused", clock: 0, firstEpoch: null };
+const parameters = { raft: hostParameters, identity: "unused", clock: 0, firstEpoch: null, mayOverride: false };
 const cluster = { self: 1, processes: three, parameters };
-const rival: Meeting = {
-  process: 2,
-  identity: "second",
-  isNew: false,
-  wish: three,
-  term: 50,
-  wasCalled: true,
-  isMutual: false,
-  hasOtherAddresses: false,
-  connected: [],
-  clock: 100,
-};
 
-function meet(differences: Partial<Meeting>, voters: readonly number[] = [1]): VotersState {
-  const state = { ...agreedVoters.init(cluster), roster: { identity: "first", voters, term: 0, version: 0 } };
-  const request = { type: "stranger", meeting: { ...rival, ...differences } } as const;
-  return agreedVoters.step(cluster, state, { type: "request", request })[0];
-}
-
-function stands(state: VotersState): boolean {
-  return agreedVoters.step(cluster, state, { type: "timeout", timer: "election" })[0].core.role !== "follower";
+function join(voters: readonly number[]): VotersState {
+  return { ...agreedVoters.init(cluster), roster: { identity: "first", voters, term: 0, version: 0 } };
 }
 
 test.each([
-  ["has another list", { wish: [1, 2] }, [1]],
-  ["is not listed", { process: 4 }, [1]],
-  ["calls, and has other addresses", { wasCalled: false, hasOtherAddresses: true }, [1]],
-  ["knows no cluster", { identity: null, isNew: true, hasOtherAddresses: true }, [1]],
-  ["meets a process with a majority of its list", { connected: [3] }, [1]],
-  ["meets an established cluster", {}, three],
-])("A stranger that %s keeps nobody from standing", (_, differences, voters) => {
-  expect([stands(meet({})), stands(meet(differences, voters))]).toEqual([false, true]);
+  [[1], false],
+  [[1, 2], false],
+  [[1, 3], true],
+  [three, true],
+])("With the voters %j and process 2 as its rival, process 1 stands: %s", (voters, stands) => {
+  const request = { type: "rivalMet", process: 2 } as const;
+  const [met] = agreedVoters.step(cluster, join(voters), { type: "request", request });
+  const [{ core }] = agreedVoters.step(cluster, met, { type: "timeout", timer: "election" });
+  expect(core.role !== "follower").toBe(stands);
 });
 
-test("The epochs of a stranger are skipped, unless they are ahead of the clock", () => {
-  expect([meet({}).forgotten, meet({ term: 101 }).forgotten]).toEqual([66, 0]);
+test("A message from another cluster changes nothing, although its roster is newer", () => {
+  const roster = { identity: "second", voters: [2], term: 50, version: 0 };
+  const message: VotersMessage = { type: "AppendEntries", term: 50, report: { roster, wish: three, floor: 60 } };
+  expect(agreedVoters.step(cluster, join(three), { type: "receive", from: 2, message })).toEqual([join(three)]);
 });

@@ -32,7 +32,7 @@ export function isEligible({ self, parameters: { raft } }: Cluster<Voters>): boo
   return !raft.learners.includes(self) && !raft.witnesses.includes(self);
 }
 
-/** Whether `a` replaces `b`. The identity decides between two clusters that were founded in the same term. */
+/** Whether `a` replaces `b`. In one term, a roster with an identity replaces one from a fixed list. */
 export function isNewer(a: Roster | null, b: Roster | null): boolean {
   if (a === null || b === null) return a !== null;
   if (a.term !== b.term) return a.term > b.term;

@@ -44,51 +44,28 @@ export interface Peer {
   readonly isGone?: true;
 }
 
-/** What a process knows of the other end of a new connection. */
-export interface Meeting {
-  readonly process: ProcessId;
-  /** The identity of its cluster; `null` if it knows none. */
-  readonly identity: string | null;
-  /** Whether it knows no voters. */
-  readonly isNew: boolean;
-  readonly wish: readonly ProcessId[];
-  readonly term: number;
-  /** Whether it has answered a call to its address. Otherwise it has called. */
-  readonly wasCalled: boolean;
-  /** Whether each of the two has reached the other by its own list, or the transport never calls in both directions. */
-  readonly isMutual: boolean;
-  /** Whether the two lists differ in every address but the one that was called. One machine may have moved, but not all. */
-  readonly hasOtherAddresses: boolean;
-  /** The processes to which this one has a connection. */
-  readonly connected: readonly ProcessId[];
-  /** The epoch that the clock of this process gives. */
-  readonly clock: number;
-}
-
 /**
  * Why a process stands for election.
  *
  * - `lead`: the usual election, among the voters.
- * - `found`: it knows no voters, so the processes of its wish elect.
- * - `override`: too many voters were removed and stay silent, so the processes of its wish elect.
+ * - `override`: too many voters were removed and stay silent, so the processes of its wish elect. This needs
+ *   `mayOverride`.
  * - `admit`: it may not lead, and no other voter does. It adds the waiting processes, and steps down without a reign.
  */
-export type Purpose = "lead" | "found" | "override" | "admit";
+export type Purpose = "lead" | "override" | "admit";
 
 export interface VotersDurable {
   readonly core: RaftDurable;
   /** `null` until the process has heard of a cluster. */
   readonly roster: Roster | null;
-  /** It votes only above this term, which a lost file or a rival cluster may have reached; 0 once its term is higher. */
+  /** It votes only above this term, which a lost file may have reached; 0 once its term is higher. */
   readonly forgotten: number;
 }
 
 export interface VotersState extends VotersDurable {
   readonly core: ProductionState;
-  /** The highest floor that it has heard of; 0 once its term has reached it. */
+  /** The highest floor that its clock has given, or that it has heard of; 0 once its term has reached it. */
   readonly floor: number;
-  /** The epoch that the clock gave last. */
-  readonly clock: number;
   readonly mayLead: boolean;
   /** Whether it has just voted, and does not know yet whether its candidate has won. */
   readonly isPledged: boolean;
@@ -99,7 +76,7 @@ export interface VotersState extends VotersDurable {
   /** The number of election timeouts in a row at which only `override` or `admit` could have helped. */
   readonly waits: number;
   readonly purpose: Purpose;
-  /** The listed processes that it has lately met in a rival cluster; absent if there are none. */
+  /** The listed processes that it has lately met in another cluster; absent if there are none. */
   readonly rivals?: readonly ProcessId[];
 }
 
@@ -112,21 +89,20 @@ export type HostRequest =
     }
   | { readonly type: "disconnected"; readonly process: ProcessId }
   | {
-      /** A listed process that the host has refused counts the votes of these. */
-      readonly type: "fixedVoters";
-      readonly voters: readonly ProcessId[];
-    }
-  | {
-      /** The host has refused a connection, as `isStranger` told it to. */
-      readonly type: "stranger";
-      readonly meeting: Meeting;
-    }
-  | {
-      /** The calls to and from a process have met no stranger for a while. */
-      readonly type: "strangerGone";
+      /** The host has refused a listed process of another cluster. */
+      readonly type: "rivalMet";
       readonly process: ProcessId;
     }
-  | { readonly type: "clock"; readonly epoch: number }
+  | {
+      /** The calls to and from a process have met no other cluster for a while. */
+      readonly type: "rivalGone";
+      readonly process: ProcessId;
+    }
+  | {
+      /** The epoch that the clock gives. The host says that before each event that can begin a campaign. */
+      readonly type: "clock";
+      readonly epoch: number;
+    }
   | { readonly type: "permit"; readonly mayLead: boolean };
 
 /** What the host knows when a process boots. */
@@ -137,6 +113,8 @@ export interface Boot {
   readonly clock: number;
   /** The option of that name, which replaces the clock; `null` if it is not set. */
   readonly firstEpoch: number | null;
+  /** The option `allowTwoLeadersOnRemoval`. */
+  readonly mayOverride: boolean;
 }
 
 /** The `processes` of its cluster are the list in the options of one process. Other processes may have other lists. */

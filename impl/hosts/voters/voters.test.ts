@@ -11,7 +11,7 @@ const processes = [1, 2, 3];
 const cluster: Cluster<Voters> = {
   self: 1,
   processes,
-  parameters: { raft: hostParameters, identity: "own", clock: 0, firstEpoch: null },
+  parameters: { raft: hostParameters, identity: "own", clock: 0, firstEpoch: null, mayOverride: false },
 };
 const roster = { identity: "first", voters: processes, term: 0, version: 1 };
 const report = { roster, wish: processes, floor: 0 };

@@ -4,10 +4,11 @@
  *
  * The voters are stored in a *roster*. Every message carries the roster of its sender, and a process keeps the newest
  * one that it sees. The list in its options is only a *wish*. The leader moves the roster towards the wishes, by one
- * voter at a time. A process without a file follows any leader, and votes only above the epoch of its clock.
+ * voter at a time. A process without a file follows any leader, and votes only above the epoch of its clock. A
+ * candidate takes a term above the epoch of its clock, and above each such *floor* that the others report.
  *
- * Premises: those of Raft. Also, a process that stays silent while others found a cluster or override its roster is
- * really stopped, and the clock is ahead of every epoch that a process has forgotten.
+ * Premises: those of Raft. Also, the clock is ahead of every epoch that a process has forgotten. With `mayOverride`, a
+ * process that stays silent while others override its roster is really stopped.
  *
  * Source: Schultz, Zhou, Dardik and Tripakis, "Design and Analysis of a Logless Dynamic Reconfiguration Protocol",
  * OPODIS 2021. Differences: a leader writes a roster of its own term only when it needs one. Founding, lost files,
@@ -23,10 +24,11 @@ import { following } from "../../algorithms/raft-production/leading.ts";
 import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { findNewcomer, reviseRoster, writeRoster } from "./changes.ts";
 import { type Draft, listKnown, stepCore, withdraw } from "./core.ts";
+import { foundIfAble } from "./founding.ts";
 import { findLastResort, findPurpose } from "./purposes.ts";
-import { forgetRival, noteStranger, yieldsToRival } from "./rivals.ts";
-import { fixRoster, isNewer, isSameList, isSettled, unite, wishOf } from "./roster.ts";
-import type { Meeting, Report, Voters, VotersDurable, VotersMessage, VotersState } from "./vocabulary.ts";
+import { forgetRival, isFoundedApart, noteRival, yieldsToRival } from "./rivals.ts";
+import { isNewer, isSettled, unite, wishOf } from "./roster.ts";
+import type { Purpose, Report, Voters, VotersDurable, VotersMessage, VotersState } from "./vocabulary.ts";
 
 /** At this election timeout in a row, a process takes its last resort. */
 const mostWaits = 3;
@@ -52,7 +54,6 @@ function init(cluster: Cluster<Voters>, durable?: VotersDurable): VotersState {
     roster,
     forgotten,
     floor: forgotten,
-    clock,
     mayLead: true,
     isPledged: false,
     guests: [],
@@ -64,13 +65,21 @@ function init(cluster: Cluster<Voters>, durable?: VotersDurable): VotersState {
 
 function step(cluster: Cluster<Voters>, before: VotersState, event: Event<Voters>): Step<Voters> {
   const draft = match<Event<Voters>, Draft>(event)
-    .with({ type: "receive" }, ({ from, message }) => receive(cluster, before, from, message))
+    .with({ type: "receive" }, ({ from, message }) => hear(cluster, before, from, message))
     .with({ type: "request" }, ({ request }) => serve(cluster, before, request))
-    .with({ type: "timeout", timer: "election" }, () => missLeader(cluster, before))
+    .with({ type: "timeout", timer: "election" }, () =>
+      andThen(foundIfAble(cluster, before, wishOf(cluster)), (state) => missLeader(cluster, state)),
+    )
     .with({ type: "timeout", timer: "heartbeat" }, () => beat(cluster, before))
     .with({ type: "timeout", timer: "pledge" }, () => [{ ...before, isPledged: false }])
     .otherwise((other) => stepCore(cluster, before, other as Event<RaftProduction>));
   return finishStep(cluster, draft);
+}
+
+/** Continues a step from its state, and keeps its effects. */
+export function andThen([before, ...first]: Draft, next: (state: VotersState) => Draft): Draft {
+  const [state, ...effects] = next(before);
+  return [state, ...first, ...effects];
 }
 
 /** Tidies the state, and adds the report of this process to each message. */
@@ -92,22 +101,30 @@ function serve(cluster: Cluster<Voters>, state: VotersState, request: Voters["Re
     .with({ type: "disconnected" }, ({ process }) => [
       { ...state, peers: state.peers.map((peer) => (peer.process === process ? { ...peer, isGone: true } : peer)) },
     ])
-    .with({ type: "fixedVoters" }, ({ voters }) => adopt(cluster, state, fixRoster(voters)))
-    .with({ type: "clock" }, ({ epoch }) => [{ ...state, clock: epoch }])
-    .with({ type: "stranger" }, ({ meeting }) => meetStranger(cluster, state, meeting))
-    .with({ type: "strangerGone" }, ({ process }) => [forgetRival(state, process)])
+    .with({ type: "clock" }, ({ epoch }) => [readClock(cluster, state, epoch)])
+    .with({ type: "rivalMet" }, ({ process }) => meetRival(cluster, state, process))
+    .with({ type: "rivalGone" }, ({ process }) => [forgetRival(state, process)])
     .with({ type: "permit" }, ({ mayLead }) => [{ ...state, mayLead }])
-    .with({ type: "campaign" }, (campaign) => standIfAble(cluster, state, { type: "request", request: campaign }))
+    .with({ type: "campaign" }, (campaign) =>
+      andThen(foundIfAble(cluster, state, wishOf(cluster)), (founded) =>
+        standIfAble(cluster, founded, { type: "request", request: campaign }),
+      ),
+    )
     .otherwise((other) => stepCore(cluster, state, { type: "request", request: other }));
 }
 
-/** A leader or a candidate gives up when it meets a rival. */
-function meetStranger(cluster: Cluster<Voters>, before: VotersState, meeting: Meeting): Draft {
-  const state = noteStranger(cluster, before, meeting);
-  if (yieldsToRival(cluster, state)) return withdraw(cluster, state);
-  // A newcomer that it counts as its own may have joined the other cluster since its last report.
-  const newcomers = meeting.connected.filter((process) => state.roster?.voters.includes(process) === false);
-  return [state, ...broadcast(newcomers, { type: "Hello" } as const)];
+/**
+ * The clock raises the floor, and not the term, so it deposes no leader. Pre-votes carry the floor, so two processes
+ * that campaign together mostly take the same term, as they do in plain Raft.
+ */
+function readClock({ parameters }: Cluster<Voters>, state: VotersState, epoch: number): VotersState {
+  return parameters.firstEpoch === null ? { ...state, floor: Math.max(state.floor, epoch) } : state;
+}
+
+/** A leader or a candidate gives up if the cluster of a rival may be the one that its list means. */
+function meetRival(cluster: Cluster<Voters>, before: VotersState, rival: ProcessId): Draft {
+  const state = noteRival(before, rival);
+  return yieldsToRival(cluster, state) ? withdraw(cluster, state) : [state];
 }
 
 /** A leader may change the voters before each heartbeat. */
@@ -120,15 +137,18 @@ function beat(cluster: Cluster<Voters>, state: VotersState): Draft {
   return stepCore(cluster, { ...state, roster: revised, peers: [] }, { type: "timeout", timer: "heartbeat" });
 }
 
-/** A process that hears no leader stands if it may. Unless the voters are as it wishes, it also asks who is there. */
+/** A process that hears no leader stands if it may. */
 function missLeader(cluster: Cluster<Voters>, before: VotersState): Draft {
   if (before.core.role === "leader") return [before];
   const lastResort = findLastResort(cluster, before);
   const waits = lastResort === null ? 0 : Math.min(mostWaits, before.waits + 1);
   const purpose = waits === mostWaits ? lastResort : findPurpose(cluster, before);
-  // The silent voters may have used later epochs.
-  const unknown = purpose === "override" ? (cluster.parameters.firstEpoch ?? before.clock) : 0;
-  const state = { ...before, waits, floor: Math.max(before.floor, unknown), peers: [] };
+  return standOrWait(cluster, { ...before, waits }, purpose);
+}
+
+/** Stands for a purpose, if there is one. Unless the voters are as the process wishes, it also asks who is there. */
+export function standOrWait(cluster: Cluster<Voters>, before: VotersState, purpose: Purpose | null): Draft {
+  const state = { ...before, peers: [] };
   const others = listKnown(cluster, state).filter((process) => process !== cluster.self);
   const hellos = isSettled(cluster, state) ? [] : broadcast(others, { type: "Hello" } as const);
   if (purpose === null) return [{ ...state, core: following(state.core) }, setTimer("election"), ...hellos];
@@ -143,18 +163,25 @@ function standIfAble(cluster: Cluster<Voters>, state: VotersState, event: Event<
   return [next.core === state.core ? state : next, ...effects];
 }
 
+/**
+ * A process ignores another cluster, which may have connected while one of the two knew none. Before its election
+ * timeout, it founds a cluster only if the learners have answered, too: they may know of one.
+ */
+function hear(cluster: Cluster<Voters>, before: VotersState, from: ProcessId, message: VotersMessage): Draft {
+  if (isFoundedApart(before.roster, message.report.roster?.identity ?? null)) return [before];
+  return andThen(receive(cluster, before, from, message), (state) => foundIfAble(cluster, state, cluster.processes));
+}
+
 /** A process reads the report of a message before the message itself. */
-function receive(cluster: Cluster<Voters>, before: VotersState, from: ProcessId, message: VotersMessage): Draft {
+export function receive(cluster: Cluster<Voters>, before: VotersState, from: ProcessId, message: VotersMessage): Draft {
   const { roster, floor } = message.report;
-  // Processes that talk to each other end with the same roster.
   const heard = forgetRival({ ...before, floor: Math.max(before.floor, floor) }, from);
-  const [informed, ...first] = adopt(cluster, heard, roster);
-  const [state, ...effects] = answer(cluster, notePeer(cluster, informed, from, message), from, message);
-  return [state, ...first, ...effects];
+  const informed = adopt(cluster, heard, roster);
+  return andThen(informed, (state) => answer(cluster, notePeer(cluster, state, from, message), from, message));
 }
 
 /** A process keeps the newest roster. A candidate then gives up, since it has asked the wrong voters. */
-function adopt(cluster: Cluster<Voters>, state: VotersState, roster: Report["roster"]): Draft {
+export function adopt(cluster: Cluster<Voters>, state: VotersState, roster: Report["roster"]): Draft {
   if (roster === null || !isNewer(roster, state.roster)) return [state];
   const isOutranked = state.core.role === "leader" && roster.term < state.core.term;
   if (isOutranked) return [{ ...state, roster: writeRoster(cluster, state, state.roster!.voters), peers: [] }];
@@ -182,7 +209,7 @@ function answer(cluster: Cluster<Voters>, state: VotersState, from: ProcessId, r
   const event = { type: "receive", from, message } as const;
   if (message.type === "TimeoutNow") return standIfAble(cluster, state, event);
   if (message.type !== "RequestVote" && message.type !== "RequestPreVote") return stepCore(cluster, state, event);
-  if (!hasSameElectors(cluster, state, report)) return onlyReport;
+  if (isNewer(state.roster, report.roster)) return onlyReport;
   if (message.type === "RequestPreVote") return stepCore(cluster, state, event);
   if (message.term <= state.forgotten) return onlyReport;
   return vote(cluster, state, from, message);
@@ -197,12 +224,6 @@ function vote(cluster: Cluster<Voters>, state: VotersState, from: ProcessId, mes
   const [next, ...effects] = stepCore(cluster, state, { type: "receive", from, message });
   if (next.core.votedFor !== from || !cluster.parameters.raft.checkQuorum) return [next, ...effects];
   return [{ ...next, isPledged: true }, ...effects, setTimer("pledge")];
-}
-
-/** Whether a candidate has the roster of this process, or wants to found the same cluster. */
-function hasSameElectors(cluster: Cluster<Voters>, { roster }: VotersState, report: Report): boolean {
-  if (roster === null) return isSameList(report.wish, wishOf(cluster));
-  return !isNewer(roster, report.roster);
 }
 
 /** Drops what no longer has an effect. */

@@ -1,5 +1,6 @@
 /**
- * The steps of agreed voters that only stored logs have. Every other step is today's.
+ * The reducer of agreed voters in stored logs. `majority-founding.ts` has the elections in which it differs from today's,
+ * and this file has its further steps.
  *
  * - Up to version 0.6.0, agreed voters talked to processes with a fixed list. The host wrote their reports, with
  *   `isFixed`, and the reducer noted that in its peers.
@@ -7,15 +8,16 @@
  */
 import { findNewcomer, writeRoster } from "../../../impl/hosts/voters/changes.ts";
 import { stepCore, withdraw } from "../../../impl/hosts/voters/core.ts";
-import { skipEpochs } from "../../../impl/hosts/voters/rivals.ts";
 import { isNewer, isSameList } from "../../../impl/hosts/voters/roster.ts";
 import type { Peer, Voters, VotersMessage, VotersState } from "../../../impl/hosts/voters/vocabulary.ts";
-import { agreedVoters, finishStep } from "../../../impl/hosts/voters/voters.ts";
+import { finishStep } from "../../../impl/hosts/voters/voters.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { foundingByMajority } from "./majority-founding.ts";
+import { skipEpochs } from "./strangers.ts";
 
 export const loggedVoters: Protocol<Voters> = {
-  ...agreedVoters,
+  ...foundingByMajority,
   step(cluster, state, event) {
     if (event.type === "receive" && isFixed(event.message.report)) {
       return receiveFixed(cluster, state, event.from, event.message);
@@ -25,7 +27,7 @@ export const loggedVoters: Protocol<Voters> = {
     }
     const request = Object(event.type === "request" ? event.request : null);
     if (request.type === "rival") return finishStep(cluster, [skipEpochs(state, request.epoch)]);
-    return agreedVoters.step(cluster, state, event);
+    return foundingByMajority.step(cluster, state, event);
   },
 };
 
@@ -64,7 +66,7 @@ function answerFixed(
   received: VotersMessage,
 ): Step<Voters> {
   const receive = (message: VotersMessage): Step<Voters> =>
-    agreedVoters.step(cluster, before, { type: "receive", from, message });
+    foundingByMajority.step(cluster, before, { type: "receive", from, message });
   const { report, ...message } = received;
   if (message.type !== "RequestVote" && message.type !== "RequestPreVote") return receive(received);
   // This message only passes the report.

@@ -10,7 +10,7 @@ export const growth: RolloutParameters = {
   new: [1, 2, 3],
   updated: [],
   informed: "voters",
-  isPatient: false,
+  mayOverride: false,
   abstaining: [],
   hasPriorities: true,
   isPlain: false,
@@ -22,10 +22,7 @@ export const rolloutModel: Model = anyModel<Rollout>({
   claims: votersClaims,
   parameters: growth,
   initialStates: (setup) => [setup.processes.map((self) => createFirstState({ ...setup, self }))],
-  requests: (process, { parameters }) => {
-    if (!parameters.hasRival) return ["switch the list"];
-    return process === 1 ? ["repair the calls"] : [];
-  },
+  requests: () => ["switch the list"],
   bounds: {
     elections: ({ core }) => core.term % clockStep,
     changes: ({ roster }) => roster?.version ?? 0,

@@ -31,34 +31,28 @@ test.each([
     ["voters/voters.ts", "message.term <= state.forgotten", "false"],
   ],
   [
-    "founds a cluster beside a rival",
-    "founding without priorities",
+    "founds a cluster with a majority of its list",
+    "partition beside newcomers",
     "at most one leads",
-    ["voters/purposes.ts", " && !hasRival", ""],
+    ["voters/founding.ts", "awaited.every((process) => process === self || supporters.includes(process))", "true"],
   ],
   [
     "stands although it has met a rival",
-    "first process rescheduled",
+    "files of a trial run",
     "at most one leads",
-    ["voters/rivals.ts", "state.rivals !== undefined", "false"],
+    ["voters/rivals.ts", "!isMajority(wishOf(cluster), own)", "false"],
   ],
   [
-    "counts on a newcomer that has joined the rival",
-    "first process rescheduled",
+    "overrides the roster without the option",
+    "shorter list in a partition",
     "at most one leads",
-    ["voters/voters.ts", "broadcast(newcomers,", "broadcast([],"],
+    ["voters/purposes.ts", "cluster.parameters.mayOverride && ", ""],
   ],
   [
-    "ignores a rival that it has called",
-    "rival that cannot call",
-    "at most one leads",
-    ["voters/rivals.ts", "(wasCalled || !hasOtherAddresses)", "!wasCalled"],
-  ],
-  [
-    "ignores a rival that calls it",
-    "rival that cannot be called",
-    "at most one leads",
-    ["voters/rivals.ts", "(wasCalled || !hasOtherAddresses)", "wasCalled"],
+    "ignores its clock at a campaign",
+    "restored backup",
+    "epochs rise",
+    ["voters/voters.ts", "Math.max(state.floor, epoch)", "state.floor"],
   ],
 ] as const)("A process that %s is found in the scenario %s", async (_, title, claim, plant) => {
   const { id, model, scenario, parameters } = votersEntries.find((entry) => entry.title === title)!;
@@ -90,7 +84,7 @@ test.each([
   [three, [3, 4, 5], [3, 4, 5]],
 ])("No random walk from %j to %j has two leaders in an epoch", (old, list, updated) => {
   const scenario = { ...calmScenario, nodes: 5, requests: 4, partitions: 2, crashes: 2, restarts: 2, losses: 4 };
-  const parameters = { ...growth, old, new: list, updated, informed: "all", isPatient: true, hasPriorities: false };
+  const parameters = { ...growth, old, new: list, updated, informed: "all", hasPriorities: false };
   const walks = { strategy: "walk", walks: 100, steps: 600 } as const;
   const { verdicts } = explore(rolloutModel, scenario, { ...walks, claims: [perEpoch], parameters });
   // The second verdict says that somebody has led.
@@ -103,7 +97,15 @@ test.each([
   [[1, 2, 3, 4], three],
 ])("Nor has a walk from %j to %j with the override, if the operator keeps the premises", (old, list) => {
   const scenario = { ...calmScenario, nodes: 5, requests: 12, partitions: 2, crashes: 2, restarts: 2, losses: 4 };
-  const parameters = { ...growth, old, new: list, hasLearners: true, neverRollsBack: true, hasPriorities: false };
+  const parameters = {
+    ...growth,
+    old,
+    new: list,
+    hasLearners: true,
+    neverRollsBack: true,
+    hasPriorities: false,
+    mayOverride: true,
+  };
   const walks = { strategy: "walk", walks: 100, steps: 600 } as const;
   const { verdicts } = explore(rolloutModel, scenario, { ...walks, claims: [perEpoch], parameters });
   expect(verdicts).toMatchObject([{ verdict: "undecided", claimed: true }, { verdict: "holds" }]);

@@ -1,6 +1,7 @@
 /** Which reducer has written a log: the algorithm itself, or the one around it that agrees on the voters. */
 import type { BootEntry } from "../../../impl/hosts/log.ts";
 import type { Voters, VotersDurable } from "../../../impl/hosts/voters/vocabulary.ts";
+import { agreedVoters } from "../../../impl/hosts/voters/voters.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import { loggedVoters } from "../../catalogue/earlier/voters.ts";
@@ -10,7 +11,8 @@ import { clusterOf, type Journal } from "./logs.ts";
 export function findWriter(protocol: Protocol, journal: Journal): readonly [Protocol, Cluster] {
   if (journal.boot.voters === undefined || protocol.name !== loggedVoters.name)
     return [journal.writtenBy ?? protocol, clusterOf(journal)];
-  return [loggedVoters as unknown as Protocol, configure(journal)];
+  const writer = journal.boot.voters.mayOverride === undefined ? loggedVoters : agreedVoters;
+  return [writer as unknown as Protocol, configure(journal)];
 }
 
 /** A durable value without its voters. With a fixed list, only a higher term stands for the terms that were forgotten. */

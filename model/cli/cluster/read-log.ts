@@ -34,7 +34,14 @@ const entrySchema: Schema<LogEntry> = v.variant("type", [
       v.check((ids) => new Set(ids).size === ids.length, "one that has no process twice"),
     ),
     parameters: v.unknown(),
-    voters: v.exactOptional(v.object({ identity: v.string(), clock: count, firstEpoch: v.nullable(count) })),
+    voters: v.exactOptional(
+      v.object({
+        identity: v.string(),
+        clock: count,
+        firstEpoch: v.nullable(count),
+        mayOverride: v.exactOptional(v.boolean()),
+      }),
+    ),
     incarnation: count,
     durable: v.exactOptional(v.unknown()),
     isRaised: v.exactOptional(v.boolean()),

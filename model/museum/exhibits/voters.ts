@@ -29,12 +29,16 @@ export const votersExhibits: readonly Exhibit[] = [
     bug: [
       [
         "  const { roster, floor } = message.report;",
-        "  const { roster, floor, wish } = message.report;\n  if (!isSameList(wish, wishOf(cluster))) return [before];",
+        "  const { roster, floor, wish } = message.report;\n  if (wish.join() !== wishOf(cluster).join()) return [before];",
+      ],
+      [
+        "foundIfAble(cluster, before, wishOf(cluster))",
+        "adopt(cluster, before, { identity: null, voters: wishOf(cluster), term: 0, version: 0 })",
       ],
     ],
     scenario: calmScenario,
     parameters: { ...growth, updated: [2, 3] },
     claim: "at most one leads",
-    steps: 23,
+    steps: 21,
   },
 ];

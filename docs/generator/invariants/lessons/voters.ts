@@ -9,8 +9,9 @@ export const voters: Lessons = {
       "has stored the roster": [
         ["reviseRoster", "if (roster.term", "const holders", "const isAgreed", "return isAgreed"],
       ],
-      "gives no vote": [["hasSameElectors", "return !isNewer"]],
+      "gives no vote": [["answer", "if (isNewer"]],
       "without a file": [["answer", "message.term <= state.forgotten"]],
+      "all voters of the list": [["foundIfAble", "const supporters", "if (!awaited"]],
     },
     change: {
       suppose: "Suppose that a candidate counts the votes by its own wish.",
@@ -24,17 +25,15 @@ export const voters: Lessons = {
         "Process 1 has the list of one, so its own vote is enough in term 1. Process 2 still has the list of three and wins the same term with the vote of process 3.",
     },
     fault: {
-      entry: "voters, founding apart",
+      entry: "voters, override in a partition",
       story:
-        "The only voter hears the floor of the two newcomers, but is cut off before they hear its roster. It elects itself in epoch 11. The newcomers suspect that it has stopped, and bootstrap a second cluster in the same epoch.",
+        "Process 1 has the list of one and the option to override, and is cut off from the two removed processes. They elect process 2 in the epoch after their clock. Process 1 overrides the roster, and its clock gives the same epoch.",
     },
   },
   "epochs rise": {
     lines: {
-      "skips to a term": [
-        ["skipTerms", "const term"],
-        ["missLeader", "const unknown", "const state"],
-      ],
+      "skips to a term": [["skipTerms", "const term"]],
+      "raises the floor": [["readClock"]],
     },
     change: {
       suppose: "Suppose that a candidate always takes the next term.",
@@ -53,23 +52,25 @@ export const voters: Lessons = {
   },
   "at most one leads": {
     lines: {
-      "whatever their lists are": [["voters/receive", "const { roster, floor }", "const [informed"]],
-      "founds no cluster": [["findPurpose", "if (roster === null", "return roster.voters"]],
+      "whatever their lists are": [["voters/receive", "const { roster, floor }", "const informed"]],
+      "founds no cluster": [
+        ["foundIfAble", "if (state.roster"],
+        ["findPurpose", "return roster.voters"],
+      ],
       "stays with its candidate": [["voters/vote", "if (state.isPledged"]],
-      "the shorter list": [["mayFound", "const hasRival", "return isMajority"]],
-      "met a rival": [["yieldsToRival"], ["isRival", "const hasOwnMajority", "return isListed"]],
+      "met a rival": [["yieldsToRival"]],
       "are silent": [["isDeserted", "const removed", "if (isMajority"]],
     },
     change: {
-      suppose: "Suppose that processes with different lists ignore each other.",
+      suppose: "Suppose that a new process takes its list for the voters, and ignores processes with another list.",
       exhibit: "voters-from-the-options",
       story:
-        "Process 1 has the list of one and elects itself. Processes 2 and 3 have the list of three, and never learn its roster. They bootstrap a second cluster, and process 2 leads it.",
+        "Process 1 has the list of one and elects itself. Processes 2 and 3 have the list of three, and never learn its roster. They count the votes by their own list, and elect process 2.",
     },
     fault: {
       entry: "voters, override in a partition",
       story:
-        "Process 1 has the list of one and is cut off from the two removed processes. They are still a majority of the roster and elect process 2. Process 1 suspects that they have stopped, overrides the roster, and leads in an epoch from its clock.",
+        "Process 1 has the list of one and the option to override, and is cut off from the two removed processes. They are still a majority of the roster and elect process 2. Process 1 suspects that they have stopped, overrides the roster, and leads in an epoch from its clock.",
     },
   },
   "a change ends": {

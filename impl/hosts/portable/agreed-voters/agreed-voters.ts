@@ -1,20 +1,20 @@
 /** The membership of the default algorithm. The reducer in `impl/hosts/voters` decides; this connects it to the process. */
 import type { RaftProduction } from "../../../../spec/algorithms/raft-production/vocabulary.ts";
+import type { Event } from "../../../../spec/event.ts";
 import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks, Vocabulary } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
-import { epochAt } from "../../first-epoch.ts";
+import { watchClock } from "../../clock-epochs.ts";
 import { type Paced, pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
 import type { Surroundings } from "../../runner.ts";
 import { isVotersMessage } from "../../voters/messages.ts";
-import { mayHaveRival } from "../../voters/rivals.ts";
-import { isEligible, isIndispensable, isSameList, listMembers, unite, wishOf } from "../../voters/roster.ts";
-import type { HostRequest, Voters, VotersDurable, VotersMessage, VotersState } from "../../voters/vocabulary.ts";
+import { isFoundedApart, mayHaveRival } from "../../voters/rivals.ts";
+import { isEligible, isSameList, listMembers, wishOf } from "../../voters/roster.ts";
+import type { Boot, HostRequest, Voters, VotersDurable, VotersMessage, VotersState } from "../../voters/vocabulary.ts";
 import { agreedVoters } from "../../voters/voters.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
-import { describeRepeatedEpochs } from "../error.ts";
 import type { Frame } from "../frames.ts";
 import type { Membership, Parts } from "../membership.ts";
 import { drawToken, type Names } from "../names.ts";
@@ -22,10 +22,9 @@ import type { Checked } from "../options.ts";
 import type { News } from "../pulse.ts";
 import type { Services } from "../services.ts";
 import type { MembershipTerms, Terms } from "../terms.ts";
-import { findVoting } from "../voting.ts";
 import { describeFile, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
-import { describeOverride, explainVoters, nobodyMayLead } from "./reports.ts";
+import { describeOverride, explainRivals, explainVoters, nobodyMayLead } from "./reports.ts";
 import { quietTicks, Settling } from "./settling.ts";
 
 const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
@@ -36,14 +35,14 @@ export class AgreedVoters implements Membership {
   readonly #names: Names;
   readonly #parts: Parts;
   readonly #reception: Reception;
+  /** The epoch that the clock gives now. */
+  readonly #findEpoch: () => number;
   /** The cluster of the reducer in this boot. */
   #booted: Cluster<Voters>;
   /** The processes that this boot has met. */
   readonly #met = new Set<ProcessId>();
   /** The voters on the disk; none before the first roster is saved. */
   #voters: readonly ProcessId[] = [];
-  /** The highest `firstEpoch` of the processes that have connected. */
-  #leastEpoch = 0;
   /** Whether this boot has known no leader yet, and the first calls to and from the others may still be on their way. */
   #isSearching = false;
   /** The wish in the last heartbeat; `null` before the first. */
@@ -53,7 +52,12 @@ export class AgreedVoters implements Membership {
     this.cluster = cluster as Cluster<RaftProduction>;
     this.#names = names;
     this.#parts = parts;
-    this.#booted = this.#configure(options.firstEpoch ?? null);
+    // With `firstEpoch`, a wrong clock does no harm.
+    this.#findEpoch = watchClock(options.firstEpoch === undefined ? parts.warn : () => {});
+    this.#booted = this.#configure({
+      firstEpoch: options.firstEpoch ?? null,
+      mayOverride: options.allowTwoLeadersOnRemoval === true,
+    });
     const wait = (then: () => void): (() => void) => parts.clock.arm(quietTicks * tickMs, then);
     this.#settling = new Settling(cluster.self, wishOf(this.#booted), wait);
     this.#reception = new Reception(names, services, parts, () => ({ cluster: this.#booted, roster: this.#roster }));
@@ -63,13 +67,18 @@ export class AgreedVoters implements Membership {
     return !this.#settling.isOver;
   }
 
+  get awaitsAll(): boolean {
+    const reached = [this.cluster.self, ...this.#parts.network.connected];
+    return this.#state?.roster === null && wishOf(this.#booted).some((voter) => !reached.includes(voter));
+  }
+
   get news(): Omit<News, "reigns"> {
     return { abstains: !this.#parts.lifecycle.mayLead || !isEligible(this.#booted), highestEpoch: 0 };
   }
 
   boot(): void {
     const { clock, files, network, start } = this.#parts;
-    const cluster = this.#configure(this.#booted.parameters.firstEpoch);
+    const cluster = this.#configure(this.#booted.parameters);
     const { raft: _, ...voters } = cluster.parameters;
     this.#booted = cluster;
     this.#reception.learn(files.kept?.agreed?.contacts ?? []);
@@ -104,9 +113,7 @@ export class AgreedVoters implements Membership {
 
   stop(): void {
     this.#settling.stop();
-    this.#reception.stop();
     this.#met.clear();
-    this.#leastEpoch = 0;
   }
 
   describeTerms(to: ProcessId): MembershipTerms {
@@ -121,25 +128,30 @@ export class AgreedVoters implements Membership {
   judge(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null {
     const { introduction } = terms;
     const foreign = introduction && this.#reception.judgeIdentity(other.id, terms, introduction, hasDialled);
-    if (foreign) return foreign;
-    const refusal = this.#reception.judgeSettings(other, terms);
-    if (refusal !== null && introduction?.isNew !== true && this.cluster.processes.includes(other.id)) {
-      this.#avoidFounding(findVoting(this.#parts.requirements, terms.members, terms.parameters).voters);
-    }
-    return refusal;
+    return foreign ?? this.#reception.judgeSettings(other, terms);
   }
 
   meet(other: ProcessId, terms: Terms): void {
-    const { listed, unlisted, firstEpoch } = terms.introduction!;
+    const { listed, unlisted } = terms.introduction!;
     this.#met.add(other);
     this.#reception.learn([...listed, ...unlisted]);
-    this.#leastEpoch = Math.max(this.#leastEpoch, firstEpoch);
     this.#callVoters();
     this.#ask({ type: "connected", process: other });
   }
 
   read({ content }: Frame): { readonly message: VotersMessage } | null {
     return isVotersMessage(this.#booted, content) ? { message: content } : null;
+  }
+
+  prepare(event: Event<Vocabulary>): void {
+    const input = event as Event<Voters>;
+    if (input.type === "request" && input.request.type === "campaign") this.#readClock();
+    if (input.type !== "receive") return;
+    const { type, report } = input.message;
+    if (type === "TimeoutNow") this.#readClock();
+    // One of the two has joined a cluster since they connected. Their next call is refused, and reports that.
+    const isForeign = isFoundedApart(this.#roster, report.roster?.identity ?? null);
+    if (isForeign) this.#parts.runSoon(() => this.#parts.network.hangUp(input.from));
   }
 
   get objection(): Objection {
@@ -161,25 +173,17 @@ export class AgreedVoters implements Membership {
   }
 
   explainWait(): string | null {
-    const oldFiles = this.#reception.explainOldFiles();
-    if (oldFiles !== null) return oldFiles;
     const { network, reporter } = this.#parts;
     const { connected } = network;
     const allAbstain =
       this.news.abstains && connected.length > 0 && connected.every((other) => network.isAbstaining(other));
+    const foreign = explainRivals(this.#booted, this.#state, this.#names);
+    if (foreign !== null) return foreign;
     const reason =
       explainVoters(this.#booted, this.#state, connected, this.#names) ?? (allAbstain ? nobodyMayLead : null);
     return reason === null || reporter.lastRefusal === ""
       ? reason
       : `${reason} The last error was: ${reporter.lastRefusal}`;
-  }
-
-  /** A leader below the `firstEpoch` of another process hands over, once it can pass that floor to its successor. */
-  hear(): void {
-    const { lifecycle } = this.#parts;
-    const state = this.#state;
-    if (state === null || lifecycle.announcer.reign === null) return;
-    if (state.core.term < this.#leastEpoch && state.floor >= this.#leastEpoch) lifecycle.resign();
   }
 
   noteMayLead(): void {
@@ -194,8 +198,9 @@ export class AgreedVoters implements Membership {
     return this.#state?.roster ?? null;
   }
 
-  #configure(firstEpoch: number | null): Cluster<Voters> {
-    const parameters = { raft: this.cluster.parameters, identity: drawToken(), clock: epochAt(Date.now()), firstEpoch };
+  #configure({ firstEpoch, mayOverride }: Pick<Boot, "firstEpoch" | "mayOverride">): Cluster<Voters> {
+    const boot = { identity: drawToken(), clock: this.#findEpoch(), firstEpoch, mayOverride };
+    const parameters = { raft: this.cluster.parameters, ...boot };
     return { ...this.cluster, parameters };
   }
 
@@ -203,10 +208,8 @@ export class AgreedVoters implements Membership {
     this.#parts.ask(request);
   }
 
-  /** A refused process sends no roster. A new process takes the voters in its terms, and founds no cluster beside it. */
-  #avoidFounding(voters: readonly ProcessId[]): void {
-    if (this.#roster !== null) return;
-    this.#ask({ type: "fixedVoters", voters: voters.length === 0 ? wishOf(this.#booted) : unite(voters) });
+  #readClock(): void {
+    this.#ask({ type: "clock", epoch: this.#findEpoch() });
   }
 
   #surround(given: Surroundings<Vocabulary>): Paced {
@@ -221,7 +224,7 @@ export class AgreedVoters implements Membership {
         paced.note(entry);
       },
       noteRefusals: (refusals) => {
-        // A founder has won by its wish before any voters are on its disk.
+        // The first voters may not be on the disk yet.
         const voters = this.#voters.length > 0 ? this.#voters : wishOf(this.#booted);
         paced.noteRefusals?.({ ...refusals, voters });
       },
@@ -245,14 +248,12 @@ export class AgreedVoters implements Membership {
     const { network } = this.#parts;
     let stopWaiting = (): void => {};
     const ringOrWait = (): void => {
-      const unheard = this.#roster === null ? network.unheard : [];
       const awaitsCalls = !network.hasTriedAll || mayHaveRival(this.#booted, this.#roster, network.connected);
-      if (unheard.length > 0 || (this.#isSearching && awaitsCalls)) {
+      if (this.#isSearching && awaitsCalls) {
         stopWaiting = unpaced.arm("election", [0.25, 1], ringOrWait);
-        for (const process of unheard) this.#ask({ type: "connected", process });
         return;
       }
-      this.#ask({ type: "clock", epoch: epochAt(Date.now()) });
+      this.#readClock();
       ring();
     };
     const stop = paced.arm("election", ticks, ringOrWait);
@@ -281,11 +282,8 @@ export class AgreedVoters implements Membership {
     this.#callVoters();
     this.#parts.reporter.log(`the voters are ${this.#names.list(voters)}`);
     if (this.#state?.purpose !== "override" || this.#roster?.version !== 0) return;
-    const { processes, parameters } = this.#booted;
-    const removed = before.filter((voter) => !processes.includes(voter));
+    const removed = before.filter((voter) => !this.#booted.processes.includes(voter));
     this.#parts.warn(describeOverride(this.#names, removed));
-    if (parameters.firstEpoch !== null && !isIndispensable(before, processes))
-      this.#parts.warn(describeRepeatedEpochs());
   }
 
   /** Only a voter that was called may count as silent. It need not list this process, so it may never call by itself. */

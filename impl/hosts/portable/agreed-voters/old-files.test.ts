@@ -1,4 +1,4 @@
-/** A new process has the files of an earlier cluster. It is advised to give them up only if nobody needs its votes. */
+/** A new process has the files of an earlier cluster. It is refused, and the running cluster goes on without it. */
 import { expect, test } from "vitest";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
 
@@ -6,9 +6,9 @@ const three = upTo(3);
 const four = upTo(4);
 const asLearner = { parameters: { learners: [4] } };
 
-/** The errors and warnings that tell the operator to give up files. */
+/** The reports of processes that have no leader because of their files. */
 function listAdvice({ errors, warnings }: Fleet): readonly string[] {
-  return [...errors, ...warnings].filter((text) => text.includes("start it with an empty data directory"));
+  return [...errors, ...warnings].filter((text) => text.includes("its files are from another cluster"));
 }
 
 /** The processes above 3 keep the files of an earlier cluster, and the first three have founded a new one. */
@@ -26,20 +26,23 @@ async function reinstall(earlier: readonly number[], list = three, more: object 
 }
 
 test.each([
-  ["A learner with an old volume", four, asLearner],
-  ["A learner that once ran alone", [4], asLearner],
-  ["A future voter with an old volume", four, {}],
-])("%s, which nobody lists, is told to start empty, and that works", async (_, earlier, more) => {
-  const fleet = await reinstall(earlier);
+  ["A learner with an old volume", four, three, asLearner],
+  ["A learner that once ran alone", [4], three, asLearner],
+  ["A listed learner that once ran alone", [4], four, asLearner],
+  ["A future voter with an old volume", four, three, {}],
+  ["A future voter that once ran alone", [4], three, {}],
+])("%s is refused and told to start empty, and that works", async (_, earlier, list, more) => {
+  const fleet = await reinstall(earlier, list, list === four ? more : {});
+  const { signal } = fleet.at(fleet.leaders[0]!).reign!;
   await fleet.start([4], four, more);
   await advance(8_000);
-  expect(fleet.at(4).isReady).toBe(false);
-  expect(listAdvice(fleet)).toEqual([expect.stringMatching(/that of process 1, 2, 3, .*\nIf 4 is a new process/)]);
-  expect(listAdvice(fleet)[0]).not.toMatch(/DNS|firewall|same list/);
+  expect([fleet.at(4).isReady, fleet.votersOf(1)]).toEqual([false, three]);
+  expect(listAdvice(fleet)).toEqual([expect.stringMatching(/those of process 1, 2, 3, .*\n.* empty data directory/)]);
+  expect(fleet.errors).toContainEqual(expect.stringContaining("process 1 refuses a process 4, whose files are from"));
   await fleet.stop(4);
   fleet.disks.delete(4);
   await fleet.roll([4], four, more);
-  expect(fleet.depositions).toBe(0);
+  expect([signal.aborted, fleet.mostWorks]).toEqual([false, 1]);
 });
 
 test("Two new processes with old volumes are both told, although they reach each other", { tags: "long" }, async () => {
@@ -49,43 +52,35 @@ test("Two new processes with old volumes are both told, although they reach each
   expect([fleet.at(4).connected, listAdvice(fleet).length]).toEqual([[5], 2]);
 });
 
-test("A learner that becomes the only voter is told to keep its files, and the cluster recovers with them", {
-  tags: ["long", "gate"],
-}, async () => {
+test("A replaced voter with the files of a later trial run does not replace the voters", async () => {
   const fleet = new Fleet();
-  fleet.windDownMs = 0;
   await fleet.found(three, 1);
-  await fleet.roll(three, four, asLearner);
-  await advance(2_000);
-  fleet.canCall = (_, to) => to !== 4;
-  await fleet.roll([4], [4]);
-  await fleet.stop(4);
+  const { signal } = fleet.at(1).reign!;
+  await fleet.stop(3);
+  fleet.disks.delete(3);
+  fleet.canCall = (_, to) => to !== 3;
+  await fleet.roll([3], [3]);
+  await fleet.stop(3);
   fleet.canCall = () => true;
-  await fleet.start([4], four, asLearner);
-  await advance(2_000);
-  expect([fleet.votersOf(1), fleet.leaders]).toEqual([[4], []]);
-  await fleet.stop(4);
+  await fleet.start([3], three);
   await advance(8_000);
-  expect(fleet.leaders).toEqual([]);
-  await fleet.start([4], four, asLearner);
-  await fleet.whenReady(four);
-  const hint = /the learner 4 probably has .* must start with an empty data directory\. But keep it running/;
-  for (const self of [1, 4]) {
-    const own = fleet.warnings.filter((text) => text.startsWith(`process ${self} has met`));
-    expect(own).toContainEqual(expect.stringMatching(hint));
-  }
-  expect(listAdvice(fleet)).toEqual([]);
+  expect([signal.aborted, fleet.leaders, fleet.votersOf(1), fleet.votersOf(3)]).toEqual([false, [1], three, [3]]);
+  expect(listAdvice(fleet)).toHaveLength(1);
 });
 
-test("A process that the others list keeps its files, even while they cannot call it", async () => {
-  const fleet = await reinstall(four, four, asLearner);
-  fleet.canCall = (_, to) => to !== 4;
-  await fleet.start([4], four, asLearner);
+test("A process without files that reaches two clusters joins one, and does not merge them", async () => {
+  const fleet = new Fleet();
+  await fleet.found([1], 1);
+  await fleet.roll([2], [2]);
+  const signals = [1, 2].map((id) => fleet.at(id).reign!.signal);
+  await fleet.start([3], three);
   await advance(8_000);
-  expect([fleet.at(4).isReady, listAdvice(fleet)]).toEqual([false, []]);
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false, false]);
+  expect([fleet.votersOf(1), fleet.votersOf(2), fleet.at(3).connected.length]).toEqual([[1], [2], 1]);
+  expect(fleet.errors).toContainEqual(expect.stringContaining("process 3 refuses a process"));
 });
 
-test("A voter keeps its files if its own cluster is down, and another one answers at one address", async () => {
+test("A voter is not told to give up its files if its cluster is down, and another one answers at one address", async () => {
   const fleet = new Fleet();
   await fleet.start(three, three);
   await fleet.whenReady(three);
@@ -94,13 +89,6 @@ test("A voter keeps its files if its own cluster is down, and another one answer
   await fleet.roll([1], [1]);
   await fleet.start([3], three);
   await advance(8_000);
-  expect(fleet.warnings).toContainEqual(expect.stringContaining("process 3 has met a process 1"));
+  expect(fleet.errors).toContainEqual(expect.stringContaining("process 3 refuses a process 1"));
   expect([fleet.at(3).isReady, listAdvice(fleet)]).toEqual([false, []]);
-});
-
-test("A voter keeps its files while its own cluster has a leader", async () => {
-  const fleet = await reinstall([4]);
-  await fleet.start([4], four);
-  await advance(8_000);
-  expect([fleet.leaders.includes(4), listAdvice(fleet)]).toEqual([true, []]);
 });

@@ -1,24 +1,21 @@
 /** Introduces a process with agreed voters to the others, tells the reducer whom it meets, and learns where they are. */
 import { writeSorted } from "../../../../spec/values.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
-import { epochAt } from "../../first-epoch.ts";
 import {
   type Contact,
   haveOtherAddresses,
   type Introduction,
   pickSharedParameters,
 } from "../../voters/introduction.ts";
-import { isFoundedApart, isStranger } from "../../voters/rivals.ts";
-import { isIndispensable, unite, wishOf } from "../../voters/roster.ts";
-import type { HostRequest, Meeting, Roster, Voters } from "../../voters/vocabulary.ts";
+import { isFoundedApart } from "../../voters/rivals.ts";
+import type { HostRequest, Roster, Voters } from "../../voters/vocabulary.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import { describeOtherSetting } from "../error.ts";
 import type { Parts } from "../membership.ts";
 import { type Names, numberOf } from "../names.ts";
 import type { Services } from "../services.ts";
 import type { Terms } from "../terms.ts";
-import { findVoting } from "../voting.ts";
-import { describeFixedList, describeFoundedApart, describeOtherAddresses, explainOldFiles } from "./reports.ts";
+import { describeFixedList, describeOtherAddresses, describeOtherCluster } from "./reports.ts";
 
 /** What the reception reads of its process. */
 export interface Standing {
@@ -34,11 +31,6 @@ export class Reception {
   /** The token of the program that has last answered a call to each process. */
   readonly #reached = new Map<ProcessId, string | undefined>();
   readonly #stopTimers = new Map<ProcessId, () => void>();
-  /**
-   * The listed processes that were lately refused as strangers. Each is an *outsider* if it belongs to another cluster
-   * at the same addresses, and has this process neither in its list nor among its voters.
-   */
-  readonly #strangers = new Map<ProcessId, { readonly isOutsider: boolean }>();
 
   constructor(names: Names, services: Services, parts: Parts, look: () => Standing) {
     this.#names = names;
@@ -77,7 +69,7 @@ export class Reception {
     introduction: Introduction,
     hasDialled: boolean,
   ): ConnectionRefusal | null {
-    const { network, reporter, requirements, warnOnce } = this.#parts;
+    const { network, reporter } = this.#parts;
     const { cluster, roster } = this.#look();
     const { identity, isNew, listed, reached } = introduction;
     const contact = listed.find(([name]) => numberOf(name) === other);
@@ -85,32 +77,21 @@ export class Reception {
     if (hasDialled) this.#reached.set(other, terms.token);
     const self = this.#names.of(cluster.self);
     const ours = this.introduce(other);
-    const members = unite(listed.map(([name]) => numberOf(name)));
-    const wasCalledBack = hasDialled ? reached === network.token : ours.reached === terms.token;
-    const meeting: Meeting = {
-      process: other,
-      identity,
-      isNew,
-      wish: findVoting(requirements, members, terms.parameters).voters,
-      term: terms.epoch ?? 0,
-      wasCalled: hasDialled,
-      isMutual: wasCalledBack || this.#services.transport.connectsToAll !== true,
-      hasOtherAddresses: haveOtherAddresses(ours.listed, listed, hasDialled ? contact[0] : self),
-      connected: network.connected,
-      clock: epochAt(Date.now()),
-    };
-    const isApart = isFoundedApart(roster, identity);
-    const apart = isApart ? describeFoundedApart(self, contact[0], this.#nameLearner(meeting, contact[0])) : null;
-    if (apart !== null) warnOnce(apart);
-    if (isStranger(roster, meeting)) {
-      reporter.lastRefusal = (apart ?? describeOtherAddresses(self, contact[0])).message;
-      const knowsSelf = members.includes(cluster.self) || terms.members.includes(cluster.self);
-      const isOutsider = isApart && !knowsSelf && !meeting.hasOtherAddresses;
-      if (cluster.processes.includes(other)) this.#strangers.set(other, { isOutsider });
-      this.#reportStranger(meeting);
+    // One machine may have moved, but not all.
+    const hasOtherAddresses = haveOtherAddresses(ours.listed, listed, hasDialled ? contact[0] : self);
+    if (isFoundedApart(roster, identity)) {
+      // A caller with other addresses only has the name of the listed process.
+      if (cluster.processes.includes(other) && (hasDialled || !hasOtherAddresses)) this.#reportRival(other);
+      reporter.reportOnce(describeOtherCluster(self, contact[0]));
       return "another cluster";
     }
-    this.#strangers.delete(other);
+    // A new process has no identity, so the addresses decide, unless the two reach each other by their own lists.
+    const wasCalledBack = hasDialled ? reached === network.token : ours.reached === terms.token;
+    const isMutual = wasCalledBack || this.#services.transport.connectsToAll !== true;
+    if ((roster === null || isNew) && hasOtherAddresses && !isMutual) {
+      reporter.lastRefusal = describeOtherAddresses(self, contact[0]).message;
+      return "another cluster";
+    }
     return cluster.processes.includes(other) || this.#note(contact) ? null : "stranger";
   }
 
@@ -133,48 +114,16 @@ export class Reception {
     return "other parameters";
   }
 
-  /**
-   * Why nobody leads, a line break, and the remedy, if the files of this process keep it out of the cluster in its list;
-   * otherwise `null`. The remedy gives up these files, so it needs three facts:
-   *
-   * - The process knows no leader. The caller only asks after some time without one.
-   * - Its list has no majority without the outsiders, so the cluster in its files cannot be the one in its list.
-   * - No stranger knows it. So it is no voter there, and nobody calls it: the clusters cannot be about to unite.
-   */
-  explainOldFiles(): string | null {
-    const { cluster } = this.#look();
-    const strangers = [...this.#strangers.keys()];
-    const areOutsiders = [...this.#strangers.values()].every(({ isOutsider }) => isOutsider);
-    if (strangers.length === 0 || !areOutsiders || !isIndispensable(wishOf(cluster), strangers)) return null;
-    return explainOldFiles(this.#names.of(cluster.self), this.#names.list(strangers));
-  }
-
-  /** The algorithm has stopped, and with it the timers that forget strangers. */
-  stop(): void {
-    this.#strangers.clear();
-  }
-
-  /** The name of this process or of the one that it meets, if only that one is a learner by its own options. */
-  #nameLearner({ process, wish }: Meeting, name: string): string | null {
-    const { cluster } = this.#look();
-    const isSelf = !wishOf(cluster).includes(cluster.self);
-    const isOther = !wish.includes(process);
-    if (isSelf === isOther) return null;
-    return isSelf ? this.#names.of(cluster.self) : name;
-  }
-
-  /** A refused call is repeated. So a stranger that has had time for two further calls is gone. */
-  #reportStranger(meeting: Meeting): void {
+  /** A refused call is repeated. So a rival that has had time for two further calls is gone. */
+  #reportRival(process: ProcessId): void {
     const { ask, clock, network } = this.#parts;
-    const { process } = meeting;
     const forget = (): void => {
       this.#stopTimers.delete(process);
-      this.#strangers.delete(process);
-      ask({ type: "strangerGone", process } satisfies HostRequest);
+      ask({ type: "rivalGone", process } satisfies HostRequest);
     };
     this.#stopTimers.get(process)?.();
     this.#stopTimers.set(process, clock.arm(2 * network.meetingMs, forget));
-    ask({ type: "stranger", meeting } satisfies HostRequest);
+    ask({ type: "rivalMet", process } satisfies HostRequest);
   }
 
   /** Returns `false` if this process has no room for the name, or must not call the address. */

@@ -2,13 +2,17 @@
 import { describe, expect, test } from "vitest";
 import { Bus, createMemoryStorage, seedRandom } from "../../test/bus.ts";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
-import { type Messages, overMessages } from "../index.ts";
+import { standard } from "../standard.ts";
 
 const three = upTo(3);
 const five = upTo(5);
+const forced = { allowTwoLeadersOnRemoval: true };
 const override = expect.stringContaining("the removed ones stayed silent");
 
-/** Adds or stops processes, and then restarts the others from the last to the first, as a StatefulSet does. */
+/**
+ * Adds or stops processes, and then restarts the others from the last to the first, as a StatefulSet does. To stop two of
+ * three loses the majority, so the last process needs the option.
+ */
 async function resize(fleet: Fleet, sizes: Map<number, number>, size: number, mostSteps = Infinity): Promise<void> {
   const added = upTo(size).filter((id) => !sizes.has(id));
   const outdated = five.toReversed().filter((id) => (sizes.get(id) ?? size) !== size || (id > size && sizes.has(id)));
@@ -17,7 +21,7 @@ async function resize(fleet: Fleet, sizes: Map<number, number>, size: number, mo
       await fleet.stop(id);
       sizes.delete(id);
     } else {
-      await fleet.roll([id], upTo(size));
+      await fleet.roll([id], upTo(size), size === 1 ? forced : {});
       sizes.set(id, size);
     }
   }
@@ -205,36 +209,16 @@ describe("A process without a file", () => {
     expect(fleet.epochs.at(-1)).toBeGreaterThan(epoch + 40);
   });
 
-  test("makes the leader hand over if its firstEpoch is higher", async () => {
+  test("takes the next epoch above its firstEpoch", async () => {
     const fleet = new Fleet();
-    await fleet.start([1, 2], three, { firstEpoch: 0 });
-    await fleet.whenReady([1, 2]);
-    await fleet.start([3], three, { firstEpoch: 100 });
-    await fleet.expectSettled(three);
-    expect(fleet.epochs).toEqual([1, 101]);
-  });
-
-  test.each([
-    ["ten seconds have passed", false, 6_000],
-    ["that process is back", true, 3_000],
-  ])("waits for a process that has only greeted it, until %s", { tags: "long" }, async (_, restarts, waitMs) => {
-    const fleet = new Fleet();
-    const bus = new Bus();
-    const greeted = new Set<string>();
-    const send: Messages["send"] = (to, text) => {
-      // Every message of the election has a report, and a greeting has none.
-      if (text.includes("report")) greeted.add(to);
-      else bus.messages.send(to, text);
-    };
-    await fleet.start([3], three, { transport: overMessages({ ...bus.messages, send }) });
-    for (const id of [1, 2]) await fleet.start([id], three, { transport: bus.connect() });
-    while (greeted.size < 2) await advance(10);
+    await fleet.start(three, three, { firstEpoch: 0, parameters: { priority: { 1: 1 } } });
+    await fleet.whenReady(three);
     await fleet.stop(3);
-    await advance(6_000);
-    expect(fleet.leaders).toEqual([]);
-    if (restarts) await fleet.start([3], three, { transport: bus.connect() });
-    await advance(waitMs);
-    expect(fleet.leaders).toHaveLength(1);
+    fleet.disks.delete(3);
+    await fleet.start([3], three, { firstEpoch: 100, parameters: { priority: { 1: 1 } } });
+    await fleet.expectSettled(three);
+    await fleet.transferTo(2);
+    expect(fleet.epochs).toEqual([1, 101]);
   });
 
   test("founds no second cluster beside a leader that refuses its parameters", async () => {
@@ -243,7 +227,8 @@ describe("A process without a file", () => {
     await fleet.found([1], 1);
     await fleet.start([2, 3], three, changed);
     await advance(7_000);
-    expect(fleet.errors).toContainEqual(expect.stringContaining("the voters are still 1."));
+    expect([fleet.leaders, fleet.votersOf(2)]).toEqual([[1], []]);
+    expect(fleet.warnings).toContainEqual(expect.stringMatching(/no connection to process 1, .*other parameters/s));
     await fleet.start([1], three, changed);
     await fleet.expectSettled(three);
   });
@@ -251,7 +236,7 @@ describe("A process without a file", () => {
 
 describe("Without a majority of the voters,", () => {
   test.each([[[1]], [[1, 2]], [three]])(
-    "the shorter list %j elects after a wait, and warns",
+    "the shorter list %j elects only with the option, after a wait, and warns",
     { tags: ["long", "gate"] },
     async (list) => {
       const fleet = new Fleet();
@@ -260,6 +245,11 @@ describe("Without a majority of the voters,", () => {
       await fleet.transferTo(4);
       await fleet.stop(...five);
       await fleet.start(list.slice(0, 2), list);
+      await advance(10_000);
+      expect(fleet.leaders).toEqual([]);
+      const advice = [...fleet.errors, ...fleet.warnings.splice(0)];
+      expect(advice).toContainEqual(expect.stringContaining("once with allowTwoLeadersOnRemoval: true"));
+      await fleet.start(list.slice(0, 2), list, forced);
       await advance(2_000);
       expect(fleet.leaders).toEqual([]);
       await fleet.expectSettled(list);
@@ -270,16 +260,25 @@ describe("Without a majority of the voters,", () => {
   test("a shorter list waits while a removed process answers", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
     await fleet.found(five, 5);
-    await fleet.roll([1], [1]);
+    await fleet.roll([1], [1], forced);
     fleet.at(1).cutOff([3, 4, 5]);
     await advance(10_000);
     expect(fleet.leaders).toEqual([5]);
   });
 
-  test("a shorter list takes a partition for a stop, and one leader remains when it heals", async () => {
+  test("a shorter list elects nobody in a partition", async () => {
     const fleet = new Fleet();
     await fleet.found(three, 3);
     await fleet.roll([1], [1]);
+    fleet.at(1).cutOff([2, 3]);
+    await advance(15_000);
+    expect([fleet.leaders, fleet.mostWorks]).toEqual([[3], 1]);
+  });
+
+  test("the option takes a partition for a stop, and one leader remains when it heals", async () => {
+    const fleet = new Fleet();
+    await fleet.found(three, 3);
+    await fleet.roll([1], [1], forced);
     fleet.at(1).cutOff([2, 3]);
     await advance(5_000);
     expect([fleet.leaders, fleet.warnings]).toEqual([[3, 1], [override]]);
@@ -290,8 +289,8 @@ describe("Without a majority of the voters,", () => {
 
   test("processes that have not got a longer list yet never elect alone", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
-    await fleet.found(three, 1);
-    await fleet.roll([4, 5, 3], five);
+    await fleet.found(three, 1, forced);
+    await fleet.roll([4, 5, 3], five, forced);
     await fleet.transferTo(3);
     await advance(2_000);
     for (const id of [1, 2]) fleet.at(id).cutOff([3, 4, 5]);
@@ -300,46 +299,9 @@ describe("Without a majority of the voters,", () => {
   });
 });
 
-test("Two clusters that were founded apart say so, and unite once they list each other", async () => {
-  const fleet = new Fleet();
-  await fleet.found([1], 1);
-  await fleet.stop(1);
-  await fleet.start([2, 3], three);
-  await fleet.whenReady([2, 3]);
-  await fleet.roll([1], [1]);
-  expect(fleet.leaders).toHaveLength(2);
-  expect(fleet.warnings).toEqual(Array(4).fill(expect.stringContaining("founded apart")));
-  await fleet.roll([1], three);
-  expect([fleet.leaders.length, fleet.votersOf(1)]).toEqual([1, three]);
-});
-
-/** Process 1 founds one cluster, and processes 2 and 3 found another. Then the partition between them ends. */
-async function meetRival(): Promise<Fleet> {
-  const fleet = new Fleet();
-  await fleet.found([1], 1);
-  fleet.at(1).cutOff([2, 3]);
-  await fleet.start([2, 3], three);
-  await fleet.whenReady([2, 3]);
-  fleet.at(1).cutOff([]);
-  await advance(2_000);
-  return fleet;
-}
-
-test("A cluster that has met a rival takes its next epoch above that of the rival, even after a restart", async () => {
-  const fleet = await meetRival();
-  await fleet.stop(2, 3);
-  await fleet.roll([1], [1]);
-  expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
-});
-
-test("Two clusters that have met do not take the same epoch when both elect again", async () => {
-  const fleet = await meetRival();
-  await fleet.stop(1, 2, 3);
-  await fleet.start([2, 3], three);
-  await fleet.whenReady([2, 3]);
-  await fleet.stop(2, 3);
-  await fleet.roll([1], [1]);
-  expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
+test("The option is refused beside an algorithm, whose list is fixed", async () => {
+  const start = new Fleet().start([1], [1], { ...forced, algorithm: standard });
+  await expect(start).rejects.toThrow("allowTwoLeadersOnRemoval needs the default algorithm");
 });
 
 test("Newcomers ask the voters that they should replace, although they only meet the new list", {
@@ -348,7 +310,7 @@ test("Newcomers ask the voters that they should replace, although they only meet
   const fleet = new Fleet();
   const next = [3, 4, 5];
   await fleet.found(three, 1);
-  await fleet.roll(next, next);
+  await fleet.roll(next, next, forced);
   await advance(10_000);
   expect([fleet.mostWorks, fleet.leaders, fleet.warnings]).toEqual([1, [1], []]);
 });
@@ -359,7 +321,7 @@ test("Newcomers that should replace two voters elect nobody while they are cut o
   const fleet = new Fleet();
   const next = [1, 4, 5];
   await fleet.found(three, 1);
-  await fleet.roll([4, 5], next);
+  await fleet.roll([4, 5], next, forced);
   const epochs = [...fleet.epochs];
   for (const id of [4, 5]) fleet.at(id).cutOff(three);
   await advance(5_000);
@@ -368,7 +330,7 @@ test("Newcomers that should replace two voters elect nobody while they are cut o
   // With that voter, they go on without the removed ones.
   await fleet.stop(1);
   await fleet.stop(2, 3);
-  await fleet.roll([1], next);
+  await fleet.roll([1], next, forced);
   await fleet.expectSettled(next);
 });
 

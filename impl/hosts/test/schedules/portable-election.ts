@@ -1,6 +1,9 @@
 /** The host between processes as an election for the scheduler: over messages, with a storage that can fail. */
 import { allFaults, type Election, type Self } from "../../../../model/testing/index.ts";
+import { emptyLog } from "../../../../spec/algorithms/raft/vocabulary.ts";
+import { describeFile } from "../../portable/agreed-voters/file.ts";
 import type * as portable from "../../portable/index.ts";
+import { formatKept } from "../../stored-text.ts";
 import { graceMs, Program, tickMs, Witness } from "./program.ts";
 
 export type Host = Pick<typeof portable, "createElector" | "overMessages">;
@@ -12,9 +15,21 @@ export const storageClaims = {
   fails: "a process whose storage fails reports it, and does not lead",
 } as const;
 
+/** The file of a process whose cluster has been founded, and has had no election yet. */
+function describeFounded(process: number): string {
+  const roster = { identity: "founded", voters: [1, 2, 3], term: 0, version: 0 };
+  const file = describeFile({ core: { term: 0, votedFor: null, log: emptyLog }, roster, forgotten: 0 }, []);
+  return formatKept(
+    { incarnation: 0, tickMs, ...file },
+    { cluster: "interregnum", process, protocol: "raft-production" },
+  );
+}
+
 class Disk implements portable.Storage {
   isOpen = false;
   hasFailed = false;
+  /** What `load` returns before the first save. */
+  firstText: string | null = null;
   #isSaving = false;
   /** The text that this program has loaded or saved last. */
   #known: unknown;
@@ -31,7 +46,7 @@ class Disk implements portable.Storage {
   load(): string | null {
     this.isOpen = true;
     this.#known = this.#self.kept.get("text");
-    return (this.#known as string | undefined) ?? null;
+    return (this.#known as string | undefined) ?? this.firstText;
   }
 
   /** The text is kept only after some time, so a crash can come before that. */
@@ -61,6 +76,7 @@ class Disk implements portable.Storage {
  * @param algorithm - further options, such as those that choose another algorithm
  * @param mayResume - whether that lets a process lead again in its last epoch
  * @param isPlain - whether the storage has no `close`, so that the host may read it at any time
+ * @param isFounded - whether agreed voters start with files. To found a cluster, they need all three processes
  */
 export function createPortableElection(
   { createElector, overMessages }: Host,
@@ -69,11 +85,12 @@ export function createPortableElection(
   mayResume = false,
   isPlain = false,
   Kind: typeof Program = Program,
+  isFounded: boolean = !("algorithm" in algorithm),
 ): Election<Shared> {
   return {
     leaseMs: 6 * tickMs,
     processes: 3,
-    quorum: 2,
+    quorum: isFounded || "algorithm" in algorithm ? 2 : 3,
     safety: hasFaults ? "fenced" : "one",
     faults: hasFaults ? allFaults : [],
     ordered: false,
@@ -84,6 +101,7 @@ export function createPortableElection(
     async process(_, self) {
       const program = new Kind(self, !hasFaults, mayResume);
       const storage = new Disk(self, program, hasFaults);
+      if (isFounded) storage.firstText = describeFounded(self.id);
       let isListening = false;
       const transport = overMessages({
         send(to, text) {

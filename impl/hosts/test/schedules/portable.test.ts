@@ -14,11 +14,12 @@ import { paxosModel } from "../../../algorithms/paxos/model.ts";
 import * as real from "../../portable/index.ts";
 import { loadPlanted, type Plant } from "./planted.ts";
 import { createPortableElection, type Host, storageClaims } from "./portable-election.ts";
-import { claims } from "./program.ts";
+import { claims, Program } from "./program.ts";
 import { runs, sampleWalks } from "./walks.ts";
 
 const elections = {
   withFaults: (host: Host) => createPortableElection(host, true),
+  founding: (host: Host) => createPortableElection(host, true, {}, false, false, Program, false),
   voluntary: (host: Host) => createPortableElection(host, false),
   // A storage with `close` is read once, and one without is read again.
   voluntaryPlain: (host: Host) => createPortableElection(host, false, {}, false, true),
@@ -67,7 +68,7 @@ test.each(["replaced", "replacedPlain"] as const)(
   },
 );
 
-test.each(["withFaults", "refused", "lease"] as const)(
+test.each(["withFaults", "founding", "refused", "lease"] as const)(
   "No random schedule violates a claim: %s",
   { tags: ["random", "long", "gate"] },
   async (name) => {
