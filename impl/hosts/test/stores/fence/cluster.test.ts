@@ -269,7 +269,7 @@ describe.skipIf(isPassedOver || lacksGalera).each([
   test("protect needs the option for one node, and fence.transaction does not", async () => {
     const { pool, name, old, read, add } = await lead();
     const plain = await raiseFence(pool, name, { epoch: 1 });
-    await expect(protect(pool, plain, expect.unreachable)).rejects.toMatchObject({
+    await expect(protect(pool, plain, () => expect.unreachable())).rejects.toMatchObject({
       code: "option",
       message: expect.stringMatching(/another node\n.*fence\.transaction.*allowLateWritesOnOtherNodes/),
     });
