@@ -87,8 +87,8 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    * `createElector` replaces the names in these places by their numbers. The model checker does not read it.
    *
    * @remarks
-   * An empty list says that the parameter names no process, and `createElector` refuses a name there. A name in any
-   * other place stays as it is, with a warning.
+   * An empty list says that the parameter names no process. `createElector` refuses a name in any place that is not
+   * declared. If the protocol has defaults, a host refuses a parameter that is neither here nor among them.
    */
   readonly namesInParameters?: Readonly<Record<string, NamePlace | readonly NamePlace[]>>;
   /**

@@ -9,6 +9,8 @@ import { importEntry } from "./packages.ts";
 import { release } from "./release.ts";
 
 const all = [3, 1, 2];
+/** With this clock, the epochs of today are far above those of the release. */
+const startMs = Date.UTC(2026, 0, 1);
 const { createRunner: today } = await importEntry<typeof Runner>("today", "hosts/runner");
 const { createRunner: released } = await importEntry<typeof Runner>(release, "hosts/runner");
 
@@ -18,7 +20,7 @@ for (const [name, { model }] of Object.entries(registry)) {
 
   test(`${name} elects among runners of today and of version ${release}`, async () => {
     for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
-      const runners = new Runners(protocol);
+      const runners = new Runners(protocol, startMs);
       for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
       runners.pass(45);
       assert.equal(runners.leaders.length, 1, `upgraded: ${upgraded}`);
@@ -32,7 +34,7 @@ for (const [name, { model }] of Object.entries(registry)) {
   test(`The last runner of ${name} leads after an upgrade if it did in version ${release}`, async () => {
     const leaders = [];
     for (const create of [released, today]) {
-      const runners = new Runners(protocol);
+      const runners = new Runners(protocol, startMs);
       for (const self of all) await runners.start(self, all, {}, released);
       runners.pass(30);
       for (const self of all) await runners.stop(self);
@@ -44,7 +46,7 @@ for (const [name, { model }] of Object.entries(registry)) {
   });
 
   test(`Runners of ${name} are upgraded from version ${release} one by one, and rolled back`, async () => {
-    const runners = new Runners(protocol);
+    const runners = new Runners(protocol, startMs);
     for (const self of all) await runners.start(self, all, {}, released);
     runners.pass(30);
     for (const create of [today, released]) {

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { startsFromDisk } from "../../impl/hosts/first-epoch.ts";
 import type { Requirements } from "../../impl/hosts/needs.ts";
 import { requirementsByName } from "../../impl/hosts/test/algorithms/requirements.ts";
 import { registry } from "../../model/catalogue/registry.ts";
@@ -9,21 +8,15 @@ import type { Capability } from "../../spec/host-requirements.ts";
 const page = "../reference/hosts/other-algorithms.md";
 const capabilities: readonly Capability[] = ["failover", "rising epochs", "restart of all"];
 
-function describeRequirements(name: string, { needs, lacks }: Requirements): string {
-  const { protocol, parameters } = registry[name]!.model;
-  // Without this, a host cannot start a process that has lost its file in an epoch from the clock.
-  const canSkip = startsFromDisk(protocol, { self: 1, processes: [1, 2, 3], parameters });
-  const cells = capabilities.map((capability) => {
-    if (lacks.includes(capability)) return "**no**";
-    return capability === "rising epochs" && !canSkip ? "[**only if no file is lost**](#epochs-and-fences)" : "yes";
-  });
+function describeRequirements({ needs, lacks }: Requirements): string {
+  const cells = capabilities.map((capability) => (lacks.includes(capability) ? "**no**" : "yes"));
   return [...cells, needs.join(", ")].join(" | ");
 }
 
 test("The table of what each algorithm gives and needs is that of the hosts", async () => {
   const rows = new Map<string, string[]>();
   for (const [name, requirements] of Object.entries(requirementsByName)) {
-    const cells = describeRequirements(name, requirements);
+    const cells = describeRequirements(requirements);
     if (registry[name]!.isMessage !== null) rows.set(cells, [...(rows.get(cells) ?? []), name]);
   }
   const table = [

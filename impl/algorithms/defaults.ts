@@ -11,11 +11,12 @@ export interface Defaulted<V extends Vocabulary> extends Protocol<V> {
 }
 
 export function withDefaults<V extends Vocabulary>(definition: Defaulted<V>): ProtocolWithDefaults<V> {
-  const { defaults, optionalParameters: _, ...rest } = definition;
+  const { defaults, optionalParameters = [], ...rest } = definition;
   const bare: Protocol<V> = { ...rest, init: (cluster, durable) => rest.init(cluster, durable ?? undefined) };
   if (defaults === undefined) return bare;
-  // A parameter that has a default names no process, unless the definition says so. A host then refuses a name in it.
-  const withoutNames = Object.fromEntries(Object.keys(Object(defaults)).map((parameter) => [parameter, []]));
+  // A parameter names no process, unless the definition says so. A host then refuses a name in it.
+  const known = [...Object.keys(Object(defaults)), ...optionalParameters];
+  const withoutNames = Object.fromEntries(known.map((parameter) => [parameter, []]));
   const namesInParameters = { ...withoutNames, ...rest.namesInParameters };
   return supplyDefaults({ ...bare, namesInParameters }, createFilling(definition));
 }

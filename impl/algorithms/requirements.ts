@@ -4,8 +4,9 @@
  */
 import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
 import type { TokenRing } from "../../spec/algorithms/token-ring/vocabulary.ts";
+import type { Epochs, Shift } from "../../spec/epochs.ts";
 import type { HostRequirements } from "../../spec/host-requirements.ts";
-import type { Cluster, ProcessId } from "../../spec/vocabulary.ts";
+import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
 
 const quorum: HostRequirements = { needs: [], lacks: [] };
 const granted: HostRequirements = { needs: ["equal ticks", "first process", "one order"], lacks: [] };
@@ -102,6 +103,9 @@ export interface StartRule {
   findPlea(from: ProcessId, message: Readonly<Record<string, unknown>>): string | null;
 }
 
+/** The part of a model's `epochs` with which a host raises the stored ones. */
+export type StoredEpochs<V extends Vocabulary = Vocabulary> = Pick<Epochs<V>, "durable" | "period" | "areMadeByFirst">;
+
 /** What the hosts know of one of our algorithms, beyond the needs that any protocol can declare. */
 export interface Traits {
   /** It elects a leader even if only one of its voters ever stands. */
@@ -116,8 +120,20 @@ export interface Traits {
   readonly hasRounds?: true;
   /** Present if its leader steps down without a majority. */
   readonly startRule?: StartRule;
-  /** A process that finds anything on its disk behaves as after a restart. So its epochs cannot begin with the clock. */
-  readonly cannotSkip?: true;
+  /** Where it stores its epochs, for a host that has no model. */
+  readonly epochs?: StoredEpochs;
+  /** A stored field that says how recent the log is. A skip to a later epoch leaves it as it is. */
+  readonly history?: string;
+  /** A new process may begin like one that has restarted. */
+  readonly mayBeginAsRestarted?: true;
+  /** Fields with which a durable value says that its process is new. */
+  readonly newcomer?: object;
+  /** If one of these parameters is off, it must begin in epoch 0. */
+  readonly skipsOnlyWith?: readonly string[];
+  /** Parameters in which processes may differ, such as the log that each has. */
+  readonly localParameters?: readonly string[];
+  /** Whether it agrees on its voters itself, so that the lists of its processes may differ. */
+  changesVoters?(parameters: Readonly<Record<string, unknown>>): boolean;
   /** What the hosts read for these traits. A copy with `like` must still have it: see `hosts/likeness.ts`. */
   readonly reads?: Marks;
 }
@@ -134,9 +150,34 @@ export interface Marks {
   readonly withPreVotes?: Marks["messages"];
 }
 
+/** Shifts one field of a durable value. A process that stores nothing has `null`. */
+function shiftField(stored: unknown, field: string, shift: Shift): unknown {
+  return stored && { ...Object(stored), [field]: shift(Object(stored)[field]) };
+}
+
+/** The remainder of an epoch, divided by the number of processes, says which process owns it. */
+const period = (size: number): number => size;
+const inBallot: StoredEpochs = { durable: (ballot, shift) => shift(ballot as number), period };
+const inCounter: StoredEpochs = { durable: (count, shift, size) => shift((count as number) * size) / size, period };
+const inTerm: StoredEpochs = { durable: (stored, shift) => shiftField(stored, "term", shift) };
+const inRecord: StoredEpochs = { durable: (stored, shift) => shiftField(stored, "epoch", shift), areMadeByFirst: true };
+
 const traits: Readonly<Record<string, Traits>> = {
-  raft: { canAbstain: true, reads: { timers: ["election"], messages: [["AppendEntries", "term"]] } },
+  raft: {
+    canAbstain: true,
+    epochs: inTerm,
+    localParameters: ["log"],
+    reads: { timers: ["election"], messages: [["AppendEntries", "term"]] },
+  },
+  "raft-log": {
+    epochs: inTerm,
+    history: "log",
+    localParameters: ["logs", "maxEntries"],
+    changesVoters: ({ membership }) => membership !== "fixed",
+  },
   "raft-production": {
+    epochs: inTerm,
+    localParameters: ["log"],
     canAbstain: true,
     offersPreVotes: true,
     hasLearners: true,
@@ -157,10 +198,26 @@ const traits: Readonly<Record<string, Traits>> = {
       withPreVotes: [["RequestPreVote"]],
     },
   },
-  paxos: { storesDecision: true, reads: { parameters: ["quorums"] } },
-  "omni-paxos": { hasRounds: true, cannotSkip: true },
-  viewstamped: { cannotSkip: true },
+  paxos: {
+    storesDecision: true,
+    epochs: { durable: (stored, shift) => shiftField(stored, "epoch", shift) },
+    reads: { parameters: ["quorums"] },
+  },
+  "omni-paxos": { hasRounds: true, epochs: inBallot, mayBeginAsRestarted: true },
+  viewstamped: {
+    epochs: { durable: (stored, shift) => shiftField(stored, "view", shift), period },
+    newcomer: { isNew: true },
+  },
+  lease: { epochs: inRecord },
+  "record-lease": { epochs: inRecord },
+  stoller: { epochs: inCounter },
+  invitation: { epochs: inCounter },
+  // Only in generation 0 does a process make a token without `regenerate`.
+  "token-ring": { epochs: inBallot, skipsOnlyWith: ["generations", "regenerate"] },
   zookeeper: {
+    epochs: { durable: (stored, shift) => shiftField(stored, "acceptedEpoch", shift) },
+    history: "currentEpoch",
+    localParameters: ["log"],
     startRule: {
       timer: "patience",
       findPlea: (from, { type }) => (type === "leaderInfo" || type === "followerInfo" ? `${type} ${from}` : null),

@@ -1,7 +1,8 @@
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { epochAt, raised } from "./first-epoch.ts";
 import { createMemoryCluster } from "./memory/index.ts";
+import { findStoredEpochs } from "./stored-epochs.ts";
 
 test("epochs of the clock grow by four a second, and fit into 32 bits until 2037", () => {
   expect(epochAt(Date.UTC(2020, 0, 1, 0, 0, 1))).toBe(4);
@@ -9,7 +10,20 @@ test("epochs of the clock grow by four a second, and fit into 32 bits until 2037
   expect(epochAt(0)).toBe(0);
 });
 
-const algorithms = ["raft", "raft-production", "raft-log", "paxos", "zookeeper", "token-ring", "lease", "stoller"];
+const algorithms = [
+  "raft",
+  "raft-production",
+  "raft-log",
+  "paxos",
+  "zookeeper",
+  "token-ring",
+  "lease",
+  "stoller",
+  "invitation",
+  "record-lease",
+  "omni-paxos",
+  "viewstamped",
+];
 
 describe("a first epoch", () => {
   test.each(algorithms)("is the lowest epoch of a leader of %s", (name) => {
@@ -22,39 +36,44 @@ describe("a first epoch", () => {
     expect(epoch).toBeLessThan(1_000_100);
   });
 
-  test.each(Object.keys(registry))("is never silently ignored by %s", (name) => {
-    const warnings: string[] = [];
-    const onWarning = ({ message }: Error): unknown => warnings.push(message);
+  test.each(Object.keys(registry).filter((name) => !algorithms.includes(name)))(
+    "does not disturb %s, which has no epochs",
+    (name) => {
+      const algorithm = registry[name]!.model;
+      const cluster = createMemoryCluster({ algorithm, size: 3, seed: 1, firstEpoch: 1_000_001, onWarning() {} });
+      cluster.advance(50);
+      expect(cluster.leaders.map(({ reign }) => reign!.epoch ?? null)).toEqual([null]);
+    },
+  );
+
+  test("is the lowest view of a single process of viewstamped", () => {
     const cluster = createMemoryCluster({
-      algorithm: registry[name]!.model,
-      size: 3,
-      seed: 1,
-      firstEpoch: 1_000_001,
-      onWarning,
+      algorithm: registry["viewstamped"]!.model,
+      size: 1,
+      firstEpoch: 9,
+      onWarning() {},
     });
-    cluster.advance(50);
-    expect(cluster.leaders).toHaveLength(1);
-    const epoch = cluster.leaders[0]!.reign!.epoch ?? null;
-    expect(epoch !== null).toBe(
-      [...algorithms, "invitation", "record-lease", "omni-paxos", "viewstamped"].includes(name),
-    );
-    const isIgnored = epoch !== null && epoch < 1_000_001;
-    expect(isIgnored).toBe(["omni-paxos", "viewstamped"].includes(name));
-    const about = warnings.filter((warning) =>
-      warning.includes(`ignores firstEpoch, because ${name} cannot begin at 1000001`),
-    );
-    expect(about).toHaveLength(isIgnored ? 1 : 0);
+    cluster.advance(1);
+    expect(cluster.leaders.map(({ reign }) => reign!.epoch)).toEqual([9]);
   });
 
-  test("is ignored with one warning if the algorithm does not say where its epochs are", () => {
-    const { protocol, parameters } = registry["raft"]!.model;
-    const options = { algorithm: { protocol, parameters }, size: 3, firstEpoch: 5 };
-    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
-    const cluster = createMemoryCluster(options);
-    cluster.advance(50);
-    expect(cluster.leaders).toHaveLength(1);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining("ignores firstEpoch, because algorithm has no epochs")]]);
+  test.each(algorithms)("is the same for %s with its model and without", (name) => {
+    const { model } = registry[name]!;
+    const { protocol, parameters = null } = model;
+    for (const self of [1, 2]) {
+      const cluster = { self, processes: [1, 2, 3], parameters };
+      const epochs = findStoredEpochs({ protocol }, cluster);
+      for (const stored of [undefined, raised(model, cluster, undefined, 10)]) {
+        expect(raised({ protocol, epochs }, cluster, stored, 100)).toEqual(raised(model, cluster, stored, 100));
+      }
+    }
+  });
+
+  test.each(["raft", "stoller"])("is refused if a protocol like %s does not say where its epochs are", (name) => {
+    const { protocol, parameters } = registry[name]!.model;
+    const options = { algorithm: { protocol: { ...protocol, name: "mine" }, parameters }, size: 3 };
+    expect(() => createMemoryCluster({ ...options, firstEpoch: 5 })).toThrow(/cannot begin with 5.*\n.*hostEpochs/);
+    expect(createMemoryCluster({ ...options, firstEpoch: 0 }).processes).toHaveLength(3);
   });
 
   test("is set for the grantor of a lease, but not for a candidate, which may start much later", () => {

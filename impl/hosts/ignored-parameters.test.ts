@@ -38,9 +38,16 @@ describe.for(Object.keys(hosts))("%s", (host) => {
     ["omni-paxos", new Map([["priority", { 1: 5 }]]), "parameters is a Map or a Set"],
     ["zookeeper", { log: { 1: 5 } }, "parameters.log has 5 for process 1, from which zookeeper gets no acceptedEpoch"],
     ["raft", { log: { 1: { term: 1 } } }, 'parameters.log has {"term":1} for process 1, from which raft gets no index'],
-  ] as const)("warns once of what %s would ignore, case %#", async ([algorithm, parameters, mistake]) => {
-    const warnings = await listWarnings(host, algorithm, parameters);
-    expect(warnings).toEqual([expect.stringContaining(`${host}: ${mistake}`)]);
+  ] as const)("refuses what %s would ignore, case %#", async ([algorithm, parameters, mistake]) => {
+    await expect(listWarnings(host, algorithm, parameters)).rejects.toThrow(`${host}: ${mistake}`);
+  });
+
+  test.for(["paxos", "synod"])("suggests the name of a misspelt parameter of %s", async (algorithm) => {
+    const complete = registry[algorithm]!.model.parameters as object;
+    for (const parameters of [{ backoff: false }, { ...complete, backoff: false }]) {
+      const refusal = `${host}: there is no parameter backoff in ${algorithm}\nDid you mean backOff?`;
+      await expect(listWarnings(host, algorithm, parameters)).rejects.toThrow(refusal);
+    }
   });
 
   test.for([
@@ -60,15 +67,16 @@ describe.for(Object.keys(hosts))("%s", (host) => {
     await expect(listWarnings(host, algorithm, parameters)).rejects.toThrow(`${algorithm}: ${mistake}`);
   });
 
-  test("does not warn of right values", async () => {
+  test("accepts right values", async () => {
     expect(await listWarnings(host, "zookeeper", { log: { 1: { epoch: 1, counter: 2 } } })).toEqual([]);
     expect(await listWarnings(host, "paxos", { backOff: false })).toEqual([]);
+    expect(await listWarnings(host, "record-lease", { versions: 9, disconnects: true })).toEqual([]);
   });
 });
 
 test("A cluster in memory has no names, and says so", async () => {
-  const warnings = await listWarnings("createMemoryCluster", "omni-paxos", { priority: { "web-0": 5 } });
-  expect(warnings).toEqual([expect.stringContaining('parameters.priority names "web-0", which is no process')]);
+  const creation = listWarnings("createMemoryCluster", "omni-paxos", { priority: { "web-0": 5 } });
+  await expect(creation).rejects.toThrow('parameters.priority names "web-0", which is no process');
 });
 
 test("The types of a cluster in memory allow some of the parameters, but no wrong one", () => {
@@ -83,24 +91,19 @@ test("The types of a cluster in memory allow some of the parameters, but no wron
 test.for([
   [{ parameters: { priority: new Map([["web-2", 5]]) } }, "parameters.priority is a Map"],
   [{ algorithm: registry["zookeeper"]!.model, parameters: { log: { "web-2": 5 } } }, "has 5 for process web-2,"],
-] as const)("An elector with names warns once, and shows the names: case %#", async ([options, mistake]) => {
-  const cluster = new NamedCluster();
-  await cluster.start("web-0", options);
-  expect(cluster.warnings.map(({ message }) => message)).toEqual([expect.stringContaining(mistake)]);
+] as const)("An elector with names shows them in its refusal: case %#", async ([options, mistake]) => {
+  await expect(new NamedCluster().start("web-0", options)).rejects.toThrow(mistake);
 });
 
 test("A misspelt parameter gets its error, and no advice on the names in it", async () => {
-  const cluster = new NamedCluster();
-  await expect(cluster.start("web-0", { parameters: { priorty: { "web-1": 1 } } })).rejects.toThrow(
-    "no option priorty",
-  );
-  expect(cluster.warnings).toEqual([]);
+  const creation = new NamedCluster().start("web-0", { parameters: { priorty: { "web-1": 1 } } });
+  await expect(creation).rejects.toThrow("no parameter priorty in raft-production\nDid you mean priority?");
 });
 
 test.for(["createElector", "createMemoryCluster"])("%s names the switch that causes a lack", async (host) => {
   const remedies = async (algorithm: string, parameters: unknown): Promise<readonly unknown[]> =>
     (await listWarnings(host, algorithm, parameters)).map((warning) => warning.split("\n")[1]);
-  expect(await remedies("token-ring", { generations: true, skip: false, regenerate: false })).toEqual([
+  expect(await remedies("token-ring", { generations: true, skip: false, regenerate: true })).toEqual([
     "For failover, put skip: true into parameters.",
   ]);
   expect(await remedies("token-ring", {})).toEqual([]);

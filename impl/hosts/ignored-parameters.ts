@@ -1,31 +1,42 @@
 /**
  * Finds parameters that an algorithm would ignore or misread, for every host that takes parameters. It relies on the
- * protocol's `namesInParameters` and defaults. The results are warnings, since the algorithm can run with such
- * parameters, for example with the name of a process that was removed.
+ * protocol's `namesInParameters` and defaults. Each result is what is wrong, a line break, and the remedy; or `null`.
  */
 import { fillParameters } from "../../spec/parameters.ts";
 import type { Protocol } from "../../spec/protocol.ts";
+import { findMeant } from "../../spec/spelling.ts";
+import { isPlainObject } from "../../spec/values.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
-import { HostError } from "./error.ts";
 import { isCollection, listMentions, type Mention } from "./parameter-names.ts";
 
+/** A parameter that neither the protocol nor its model has. Only a protocol with defaults says which it has. */
+export function findUnknownParameter(
+  { protocol, parameters }: { readonly protocol: Protocol; readonly parameters?: unknown },
+  given: unknown,
+): string | null {
+  const defaults = fillParameters(protocol, null);
+  if (!isPlainObject(defaults) || !isPlainObject(given)) return null;
+  const known = Object.keys({ ...defaults, ...Object(parameters), ...protocol.namesInParameters });
+  const unknown = Object.keys(given).find((name) => !known.includes(name));
+  if (unknown === undefined) return null;
+  const meant = findMeant(unknown, known);
+  const hint = meant === undefined ? `The parameters are ${known.join(", ")}.` : `Did you mean ${meant}?`;
+  const otherwise = `If your own code reads it, add ${unknown}: [] to the protocol's namesInParameters.`;
+  return `there is no parameter ${unknown} in ${protocol.name}\n${hint} ${otherwise}`;
+}
+
 /**
- * The warnings about the parameters of a cluster. Call it after `init` has accepted the cluster.
+ * A value that the algorithm would ignore or misread. Call it after `init` has accepted the cluster.
  *
  * @param given - the parameters as the program wrote them
  */
-export function listParameterWarnings(
-  caller: string,
-  protocol: Protocol,
-  cluster: Cluster,
-  given: unknown,
-): readonly HostError[] {
-  const mistakes = [
+export function findIgnoredValue(protocol: Protocol, cluster: Cluster, given: unknown): string | null {
+  const [mistake = null] = [
     ...listCollections(protocol, given),
     ...listStrangers(protocol, cluster),
     ...listMisread(protocol, cluster),
   ];
-  return mistakes.map((mistake) => new HostError("option", `${caller}: ${mistake}`));
+  return mistake;
 }
 
 /** A reducer that reads `priority[self]` finds nothing in a `Map`. */
@@ -55,7 +66,7 @@ function findProcess({ processes }: Cluster, { name, isKey }: Mention): Cluster[
 }
 
 /** Values by process that leave a number out of the first durable state, as `log: { 1: 5 }` does with Raft's term. */
-export function listMisread(protocol: Protocol, cluster: Cluster): readonly string[] {
+function listMisread(protocol: Protocol, cluster: Cluster): readonly string[] {
   const defaults = fillParameters(protocol, null);
   if (defaults === null) return [];
   const given = Object(cluster.parameters);

@@ -17,10 +17,9 @@ import { toJson } from "../../spec/values.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
 import { findTraits, listWithTraits, type Marks } from "../algorithms/requirements.ts";
 import { HostError } from "./error.ts";
-import { raised, startsFromDisk } from "./first-epoch.ts";
-import { listMisread } from "./ignored-parameters.ts";
 import { findRequirements } from "./needs.ts";
 import { type Rehearsed, rehearse } from "./rehearsal.ts";
+import { findEpochsMistake } from "./stored-epochs.ts";
 
 /** A model from `hostAlgorithm`. */
 type Hosted = Rehearsed & Pick<Model, "epochs" | "hostEpochs">;
@@ -36,7 +35,7 @@ export function checkCopy(model: Hosted, cluster: Cluster): void {
   }
   const requirements = findRequirements(model, cluster);
   const { like } = requirements;
-  const { reads = {}, cannotSkip = false } = findTraits(requirements);
+  const { reads = {} } = findTraits(requirements);
   if (like !== undefined) {
     const known = listWithTraits();
     if (!known.includes(like)) {
@@ -51,12 +50,11 @@ export function checkCopy(model: Hosted, cluster: Cluster): void {
     }
   }
   // Without rising epochs, as in a token ring without generations, nothing depends on the first one.
-  if (model.hostEpochs === undefined || cannotSkip || requirements.lacks.includes("rising epochs")) return;
-  // With such a parameter, the original has no first epoch either. The host warns of the parameter.
-  if (listMisread(model.protocol, cluster).length > 0) return;
-  const mistake = findEpochsMistake(model, { ...cluster, self: cluster.processes[0]! });
+  if (model.hostEpochs === undefined || requirements.lacks.includes("rising epochs")) return;
+  const mistake = findEpochsMistake(model, cluster);
   if (mistake === null) return;
-  const otherwise = "Or remove hostEpochs from the model. Epochs then begin again when the disks are lost.";
+  const otherwise =
+    "Or remove hostEpochs from the model, and give firstEpoch: 0. Epochs then repeat if disks are lost.";
   refuse(`the epochs of ${name} cannot begin with the clock: ${mistake} ${otherwise}`);
 }
 
@@ -95,25 +93,6 @@ function listMissing(model: Hosted, cluster: Cluster, marks: Marks): readonly st
       .filter((mark) => !isSent(mark))
       .map((mark) => `message ${mark.join(" with the field ")} in its first election`),
   ];
-}
-
-/** Lets a new process begin in a late epoch. Returns what goes wrong, a line break, and the remedy; or `null`. */
-function findEpochsMistake(model: Hosted, cluster: Cluster): string | null {
-  const { protocol, epochs } = model;
-  if (!startsFromDisk(protocol, cluster)) {
-    return "a new process would behave as after a restart\nLet init return the first state if it gets the durable value of that state.";
-  }
-  const late = 1_000_000;
-  const remedy = "Let it shift each epoch in the durable value.";
-  try {
-    const state = protocol.init(cluster, raised(model, cluster, undefined, late));
-    const stored: number[] = [];
-    epochs!.durable!(protocol.durable(state), (each) => stored.push(each) && each, cluster.processes.length);
-    const { epoch = late } = protocol.leadership(cluster, state);
-    return epoch >= late && Math.max(...stored) >= late ? null : `hostEpochs.durable misses an epoch\n${remedy}`;
-  } catch (error) {
-    return `hostEpochs.durable leads to ${String(error)}\n${remedy}`;
-  }
 }
 
 function show(value: unknown): string {

@@ -1,10 +1,9 @@
 /** Reads what a protocol needs from a host, and explains what it lacks. */
 import type { Capability, HostNeed, HostRequirements } from "../../spec/host-requirements.ts";
-import type { Model } from "../../spec/model.ts";
 import { fillParameters } from "../../spec/parameters.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
-import { isOurName } from "../algorithms/requirements.ts";
+import { isOurName, type StoredEpochs } from "../algorithms/requirements.ts";
 import { HostError } from "./error.ts";
 
 /** The requirements that a host keeps. */
@@ -33,7 +32,7 @@ const allCapabilities: readonly Capability[] = ["failover", "rising epochs", "re
  * @throws HostError `option` if it declares something that no host knows
  */
 export function findRequirements(
-  { protocol, epochs }: Pick<Model, "protocol" | "epochs">,
+  { protocol, epochs }: { readonly protocol: Protocol; readonly epochs?: StoredEpochs | undefined },
   cluster: Cluster,
 ): Requirements {
   const { name } = protocol;
@@ -108,7 +107,7 @@ function findSetting(protocol: Protocol, cluster: Cluster, lack: Capability): st
 /** Why an algorithm may be unable to elect however well all works, a line break, and the remedy; `null` if it is able. */
 export function explainLack(name: string, { lacks, needs }: HostRequirements): string | null {
   if (lacks.includes("restart of all")) {
-    return `${name} ${limits["restart of all"]}\nStop all processes, delete what they have stored, and start them. Epochs then begin again.`;
+    return `${name} ${limits["restart of all"]}\nStop all processes, delete what they have stored, and start them.`;
   }
   if (!lacks.includes("failover")) return null;
   const remedy = needs.includes("no restarts") ? "Stop all processes, and then start all." : "Start all processes.";

@@ -1,6 +1,6 @@
 /**
  * Stands between an algorithm and the lifecycle of one process, and keeps the premises of `HostNeed` that concern the
- * lead. The host between processes and the host in memory use it.
+ * lead. The host between processes, the runner and the host in memory use it.
  */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";

@@ -75,6 +75,7 @@ async function runSecond(
   const runner = createRunner({
     protocol: raft,
     cluster: { self: 2, processes: [1, 2] },
+    firstEpoch: 0,
     send() {},
     storage: { load: () => stored, save: (text) => void saved.push(text) },
     onLeader: (leadership) => reported.push(leadership),
@@ -102,6 +103,7 @@ test("A runner whose storage names no order keeps its epoch, and follows a sende
   const runner = createRunner({
     protocol: tokenRing,
     cluster: { self: 2, processes: [2, 1] },
+    firstEpoch: 0,
     send() {},
     storage: { load: () => storage, save() {} },
     onLeader: (leadership) => reported.push(leadership),

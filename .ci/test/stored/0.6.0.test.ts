@@ -69,6 +69,7 @@ async function run<V extends Vocabulary>(protocol: Protocol<V>, start: Start): P
     protocol,
     cluster: cluster as never,
     tickMs,
+    firstEpoch: 0,
     send() {},
     storage: { load: () => stored, save: (text) => void saved.push(text) },
     onLeader: (leadership) => reported.push(leadership),

@@ -60,7 +60,7 @@ test("electors boot from their files with the term and the vote that they had", 
   const processes = Object.fromEntries(ports.map((port, i) => [i + 1, `127.0.0.1:${port}`]));
   const start = async (id: number, tickMs: number): Promise<Elector> => {
     const options = { id, processes, algorithm: raftModel, isMessage: isRaftMessage, cluster: "stored" };
-    const elector = await createElector({ ...options, dataDir, logDir, tickMs });
+    const elector = await createElector({ ...options, dataDir, logDir, tickMs, firstEpoch: 0 });
     cleanups.push(() => elector.close());
     return elector;
   };

@@ -28,6 +28,7 @@
  */
 import { match } from "ts-pattern";
 import type {
+  ViewNumber,
   Viewstamped,
   ViewstampedMessage,
   ViewstampedState,
@@ -45,9 +46,9 @@ import { join, loseHope } from "./view-change.ts";
 /** Viewstamped Replication as a pure reducer. */
 export const viewstamped: ProtocolWithDefaults<Viewstamped> = defineAlgorithm<Viewstamped>({
   name: "viewstamped",
-  init: (_cluster, durable) =>
-    durable === undefined
-      ? { status: "normal", view: 0, nonce: 0, operations: [], committed: 0, acks: [] }
+  init: (cluster, durable) =>
+    durable === undefined || durable.isNew
+      ? enter(cluster, durable?.view ?? 0)
       : { status: "recovering", view: durable.view, nonce: durable.nonce + 1, answers: [] },
   step: (cluster, state, event) =>
     match<Event<Viewstamped>, Step<Viewstamped>>(event)
@@ -69,7 +70,17 @@ export const viewstamped: ProtocolWithDefaults<Viewstamped> = defineAlgorithm<Vi
   usesList: ["places", "majorities"],
 });
 
-/** All processes begin in the first view, except those that restart. */
+/**
+ * The state of a new process. It can only ask for a later view than the first: if it took part at
+ * once, its empty log would count as the latest. A single process has nobody to ask.
+ */
+function enter({ processes }: Cell, view: ViewNumber): ViewstampedState {
+  const empty = { view, nonce: 0, operations: [], committed: 0 };
+  if (view === 0 || processes.length === 1) return { status: "normal", ...empty, acks: [] };
+  return { status: "view-change", ...empty, lastNormal: 0, joined: [], changes: [] };
+}
+
+/** The primary of the first view leads at once. A process that restarts asks for the log. */
 function begin(cluster: Cell, state: ViewstampedState): Step<Viewstamped> {
   if (state.status === "recovering") return ask(cluster, state);
   return isPrimary(cluster, state) ? lead(cluster, state, state) : [state, setTimer("progress")];

@@ -5,13 +5,14 @@ import { Announcer } from "../announcer.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
-import { checkFirstEpoch } from "../first-epoch.ts";
+import type { Skipping } from "../first-epoch.ts";
 import { findModelMistake } from "../given-algorithm.ts";
-import { listParameterWarnings } from "../ignored-parameters.ts";
+import { findIgnoredValue, findUnknownParameter } from "../ignored-parameters.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
 import { checkCopy } from "../likeness.ts";
 import { describeLacks, findRequirements } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
+import { findFirstEpochMistake, findStoredEpochs } from "../stored-epochs.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { Agenda, chances } from "./agenda.ts";
 import type { Mail } from "./mail.ts";
@@ -41,7 +42,7 @@ export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
   readonly diskTicks?: number;
   /** The name of the cluster, for its logs; "memory" by default. */
   readonly name?: string;
-  /** The lowest epoch: a whole number of at least 0, 0 by default. For algorithms that can start at any epoch. */
+  /** The lowest epoch: a whole number of at least 0, 0 by default. It is refused if the algorithm cannot begin there. */
   readonly firstEpoch?: number;
   /**
    * How long the work in `lead` may take to stop after its signal has aborted, in ticks: at least 0,
@@ -93,11 +94,7 @@ export class MemoryCluster {
   #messages = 0;
 
   /** @internal */
-  constructor(
-    algorithm: Pick<Model, "protocol" | "epochs">,
-    configuration: Configuration,
-    options: MemoryOptions<Vocabulary>,
-  ) {
+  constructor(algorithm: Skipping, configuration: Configuration, options: MemoryOptions<Vocabulary>) {
     this.#latency = options.latencyTicks ?? [0.05, 0.25];
     this.#loss = (options.lossPercent ?? 0) / 100;
     this.#chance = chances(options.seed ?? 0);
@@ -254,8 +251,8 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const check = (isFine: boolean, what: string): void => {
     if (!isFine) throw new RangeError(`createMemoryCluster: ${what}`);
   };
-  const mistake = findModelMistake(algorithm);
-  check(mistake === null, mistake ?? "");
+  const refuse = (mistake: string | null): void => check(mistake === null, mistake ?? "");
+  refuse(findModelMistake(algorithm));
   check(Number.isInteger(size) && size >= 1, `size is ${size}: give a whole number of at least 1`);
   check(Number.isSafeInteger(seed) && seed >= 0, `seed is ${seed}: give a whole number of at least 0`);
   check(
@@ -263,30 +260,27 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
     `latencyTicks is [${least}, ${most}]: both above 0, the least first`,
   );
   check(lossPercent >= 0 && lossPercent <= 100, `lossPercent is ${lossPercent}: give a number from 0 to 100`);
-  check(
-    Number.isSafeInteger(firstEpoch) && firstEpoch >= 0,
-    `firstEpoch is ${firstEpoch}: give a whole number of at least 0`,
-  );
   check(diskTicks >= 0 && Number.isFinite(diskTicks), `diskTicks is ${diskTicks}: give a number of at least 0`);
   check(graceTicks >= 0 && graceTicks <= 1e6, `graceTicks is ${graceTicks}: give a number from 0 to 1000000`);
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const anyOptions = options as unknown as MemoryOptions<Vocabulary>;
   const anyAlgorithm = hostAlgorithm(algorithm as unknown as Model);
   const chosen = options.parameters ?? algorithm.parameters ?? null;
+  refuse(findUnknownParameter(anyAlgorithm, chosen));
   const parameters = fillFromModel(algorithm, chosen);
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };
   // Our algorithms check their parameters here, and their other functions rely on that.
   anyAlgorithm.protocol.init(cluster);
+  refuse(findIgnoredValue(anyAlgorithm.protocol, cluster, chosen));
   checkCopy(anyAlgorithm, cluster);
-  checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
-  for (const warning of listParameterWarnings(caller.name, anyAlgorithm.protocol, cluster, chosen))
-    warn(options.onWarning, warning);
-  const requirements = findRequirements(anyAlgorithm, cluster);
+  const skipping = { protocol: anyAlgorithm.protocol, epochs: findStoredEpochs(anyAlgorithm, cluster) };
+  refuse(findFirstEpochMistake(skipping, cluster, firstEpoch));
+  const requirements = findRequirements(skipping, cluster);
   const lacks = describeLacks(anyAlgorithm.protocol, cluster, requirements);
   if (lacks !== null) warn(options.onWarning, lacks);
-  return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
+  return new MemoryCluster(skipping, configuration, anyOptions);
 }
 
 /** A test causes times without a leader on purpose, so these are not printed. */

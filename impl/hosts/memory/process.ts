@@ -1,4 +1,3 @@
-import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
@@ -6,7 +5,7 @@ import { checkCanAbstain, restrictCandidacy } from "../candidacy.ts";
 import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { type HostError, markFatal } from "../error.ts";
-import { raised, startsFromDisk } from "../first-epoch.ts";
+import { raised, type Skipping } from "../first-epoch.ts";
 import { chooseGrace } from "../grace.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
@@ -58,7 +57,7 @@ export interface Shared {
  */
 export class MemoryProcess extends Closable implements Participant<AbortSignal> {
   readonly id: ProcessId;
-  readonly #algorithm: Pick<Model, "protocol" | "epochs">;
+  readonly #algorithm: Skipping;
   readonly #protocol: Protocol;
   readonly #cluster: Cluster;
   readonly #shared: Shared;
@@ -88,7 +87,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
   readonly #timeouts: ReturnType<typeof setTimeout>[] = [];
 
   /** @internal */
-  constructor(algorithm: Pick<Model, "protocol" | "epochs">, cluster: Cluster, shared: Shared) {
+  constructor(algorithm: Skipping, cluster: Cluster, shared: Shared) {
     super();
     this.id = cluster.self;
     this.#algorithm = algorithm;
@@ -406,9 +405,8 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     const incarnation = this.#boots;
     this.#shared.introduce(this);
     const held = this.#disk?.durable;
-    // What is ignored at the first start must not put this process above the others at a restart.
-    const first = startsFromDisk(this.#protocol, this.#cluster) ? this.#shared.firstEpoch : 0;
-    const durable = raised(this.#algorithm, this.#cluster, held, Math.max(first, this.#premises.highestEpoch));
+    const first = Math.max(this.#shared.firstEpoch, this.#premises.highestEpoch);
+    const durable = raised(this.#algorithm, this.#cluster, held, first);
     this.#writer = new LogWriter();
     this.#logs = [...this.#logs, ""];
     const names = { protocol: this.#protocol.name, cluster: this.#shared.name };

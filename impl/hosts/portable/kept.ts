@@ -18,8 +18,6 @@ export interface Kept {
   readonly tickMs?: number;
   /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
-  /** A `firstEpoch` that was ignored at the first start. To use it at a restart would put this process far above the others. */
-  readonly ignoredEpoch?: number;
   /** Whose votes count with a fixed list; absent in files from before version 0.3.0. */
   readonly voting?: Voting;
   /** Only read. Up to version 0.6.0, a process that was waiting for a change kept its earlier lists here. */

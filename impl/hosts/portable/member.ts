@@ -28,7 +28,6 @@ import { findTraits } from "../../algorithms/requirements.ts";
 import { canAbstain, checkCanAbstain } from "../candidacy.ts";
 import { Clock } from "../clock.ts";
 import { markFatal } from "../error.ts";
-import { checkFirstEpoch } from "../first-epoch.ts";
 import { chooseGrace } from "../grace.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
@@ -50,7 +49,7 @@ import { Herald } from "./herald.ts";
 import { mostWaiting } from "./limits.ts";
 import type { Membership, Parts, Start } from "./membership.ts";
 import { Network, type NetworkReports } from "./network.ts";
-import type { Checked, CommonOptions } from "./options.ts";
+import type { Checked } from "./options.ts";
 import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
 import { Restraint } from "./restraint.ts";
@@ -70,7 +69,6 @@ export class Member {
   hasFatalError = false;
   readonly #protocol: Protocol;
   readonly #gate: Gate;
-  readonly #options: CommonOptions<Vocabulary>;
   readonly #tickMs: number;
   readonly #network: Network;
   readonly #files: Files;
@@ -96,7 +94,6 @@ export class Member {
     const { transport, storage, mayLoadAgain, createLog } = services;
     const { algorithm, parameters } = options;
     this.id = id;
-    this.#options = options;
     this.#errors = errors;
     this.#warnOnce = skipRepeats<HostError>(errors.warn);
     this.#protocol = algorithm.protocol;
@@ -294,8 +291,6 @@ export class Member {
 
   async begin(): Promise<void> {
     await this.#gate.open();
-    const isFirst = !this.#gate.mustRead && this.#files.kept?.durable === undefined;
-    if (isFirst) checkFirstEpoch(this.#options.algorithm, this.#cluster, this.#options, "createElector");
     const lacks = describeLacks(this.#protocol, this.#cluster, this.#requirements);
     if (lacks !== null) this.#errors.warn(lacks);
     this.#herald.update();

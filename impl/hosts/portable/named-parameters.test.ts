@@ -54,17 +54,9 @@ describe.for(cases)("%s, case %#", ([algorithm, write]) => {
     /parameters\.\w+ names "web-l", which is no process\nGive one of \[?web-0, ?web-1/,
   );
 
-  if (["chang-roberts", "omni-paxos", "raft", "zookeeper"].includes(algorithm)) {
-    test("a name that is no process gives a warning, and the reducer gets it unchanged", async () => {
-      const { read, warnings } = await start(algorithm, misspelt);
-      expect(read).toMatchObject(misspelt);
-      expect(warnings).toEqual([message]);
-    });
-  } else {
-    test("a name that is no process is refused, since the algorithm cannot work with it", async () => {
-      await expect(start(algorithm, misspelt)).rejects.toMatchObject({ code: "option", message });
-    });
-  }
+  test("a name that is no process is refused", async () => {
+    await expect(start(algorithm, misspelt)).rejects.toMatchObject({ code: "option", message });
+  });
 });
 
 test.for([
@@ -100,11 +92,6 @@ describe("Omni-Paxos beside a protocol that does not read names", () => {
     const { errors } = await meet({ "web-1": 5 }, { "web-1": 6 });
     expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining('{"web-1":6}} here')]);
   });
-
-  test("elects if the name is no process", async () => {
-    const { errors, electors } = await meet({ gone: 5 }, { gone: 5 });
-    expect([errors, electors.filter(({ reign }) => reign !== null).length]).toEqual([[], 1]);
-  });
 });
 
 test.for(names)("Omni-Paxos elects %s if that name has the priority", async (name) => {
@@ -131,11 +118,9 @@ test("The types allow a name as a key, but not as a priority", async () => {
 
 describe("a parameter that a program has added", () => {
   test.for([{ zone: "web-1" }, { weights: { "web-1": 5 } }, { sites: { east: ["web-1"] } }, { "web-1": 5 }])(
-    "keeps its name if the protocol does not describe it, with a warning: %j",
+    "is refused if it has a name, and the protocol does not describe it: %j",
     async (given) => {
-      const { read, warnings } = await start("raft", given);
-      expect(read).toMatchObject(given);
-      expect(warnings).toEqual([expect.stringContaining('Write numberOf("web-1")')]);
+      await expect(start("bully", given)).rejects.toThrow('Write numberOf("web-1")');
     },
   );
 
@@ -147,9 +132,9 @@ describe("a parameter that a program has added", () => {
     expect(started).toEqual({ read: { log: {}, favourite }, warnings: [] });
   });
 
-  test("gets a warning if the name is not in the declared place", async () => {
-    const { warnings } = await start("raft", { weights: { "web-1": 5 } }, { namesInParameters: { weights: "values" } });
-    expect(warnings).toHaveLength(1);
+  test("is refused if the name is not in the declared place", async () => {
+    const creation = start("raft", { weights: { "web-1": 5 } }, { namesInParameters: { weights: "values" } });
+    await expect(creation).rejects.toThrow('parameters.weights has the name "web-1"');
   });
 
   test("is refused if the protocol declares that it has no names, or declares an unknown place", async () => {

@@ -4,10 +4,9 @@
  * A text that equals a name need not mean the process, and a reducer may read names itself. Only the protocol knows, so
  * its `namesInParameters` decides:
  *
- * - In a place that it declares, a name becomes its number. Any other text stays, like a number that is no process:
- *   the algorithm refuses it, or the host warns.
- * - In a parameter that it declares to have no names, a name is refused.
- * - Anywhere else a name stays, since the reducer may want the text. The host gives a warning.
+ * - In a place that it declares, a name becomes its number. Any other text is refused, like a number that is no process.
+ * - In a parameter that it declares as `text`, a name stays.
+ * - Anywhere else a name is refused.
  */
 
 import type { Protocol } from "../../../spec/protocol.ts";
@@ -16,34 +15,26 @@ import { findPlaces, isCollection, listMentions, type Mention, replaceNames } fr
 import { numberOf } from "./names.ts";
 
 /**
- * The parameters with numbers in place of names, and a warning for each name that has stayed.
+ * The parameters with numbers in place of names.
  *
  * @param listed - the names or numbers of all processes
  * @throws HostError `option`
  */
-export function numberParameters(
-  protocol: Protocol,
-  given: unknown,
-  listed: readonly string[],
-): { readonly parameters: unknown; readonly warnings: readonly HostError[] } {
+export function numberParameters(protocol: Protocol, given: unknown, listed: readonly string[]): unknown {
   const parameters = replaceNames(protocol, given, (mention) => findNumber(mention, listed));
   const names = listed.filter((name) => !isNumeral(name));
-  const warnings: HostError[] = [];
-  if (names.length === 0) return { parameters, warnings };
+  if (names.length === 0) return parameters;
   const isRecord = Object(parameters) === parameters && !Array.isArray(parameters);
   const parts = isRecord ? Object.entries(parameters as object) : [["", parameters] as const];
   for (const [parameter, value] of parts) {
     const places = findPlaces(protocol, parameter);
-    // `ignored-parameters.ts` warns of these.
+    // `ignored-parameters.ts` refuses these.
     if (isCollection(value) && places !== null && places.length > 0) continue;
     // Parameters that the protocol does not describe may themselves be an object by process.
     const name = findName(places === null ? [parameter, value] : value, names);
-    if (name === undefined || places?.includes("text")) continue;
-    const error = describeUnread(protocol.name, parameter, name);
-    if (places?.length === 0) throw error;
-    warnings.push(error);
+    if (name !== undefined && !places?.includes("text")) throw describeUnread(protocol.name, parameter, name);
   }
-  return { parameters, warnings };
+  return parameters;
 }
 
 function findNumber({ name }: Mention, listed: readonly string[]): unknown {

@@ -1,19 +1,21 @@
 import type { MessageTest } from "../../../spec/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import { fillFromModel, fillParameters } from "../../../spec/parameters.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { isOurName } from "../../algorithms/requirements.ts";
 import { hostAlgorithm } from "../as-checked.ts";
 import { mostWaitMs } from "../clock.ts";
 import { findModelMistake } from "../given-algorithm.ts";
 import { findGraceMistake } from "../grace.ts";
-import { listParameterWarnings } from "../ignored-parameters.ts";
+import { findIgnoredValue, findUnknownParameter } from "../ignored-parameters.ts";
 import type { Kind } from "../known-options.ts";
 import { checkCopy, checkMessageTest } from "../likeness.ts";
 import { findRequirements } from "../needs.ts";
 import type { WithNames } from "../parameter-names.ts";
 import { restTicks } from "../runner.ts";
-import { type WarningOptions, warn } from "../warnings.ts";
+import { findFirstEpochMistake, findStoredEpochs } from "../stored-epochs.ts";
+import type { WarningOptions } from "../warnings.ts";
 import { HostError } from "./error.ts";
 import { describeMisspeltName, numberParameters } from "./named-parameters.ts";
 import { Names, numberOf } from "./names.ts";
@@ -59,13 +61,11 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    */
   readonly parameters?: NoInfer<V["Parameters"] | WithNames<Partial<V["Parameters"]>>>;
   /**
-   * The lowest epoch: a whole number from 0. It is ignored, with a warning, if the algorithm cannot begin there.
+   * The lowest epoch: a whole number from 0. It is refused if the algorithm cannot begin there.
    *
    * @remarks
-   * Omni-Paxos and Viewstamped Replication always begin with their first epoch, and so does an `algorithm` without
-   * `epochs` or `hostEpochs`. Their epochs can repeat or go back if the processes of a majority are new, have lost their
-   * data, or have missed the latest elections.
-   * @defaultValue from the clock if nothing is stored, so that epochs rise even if all disks are lost
+   * With it, epochs do not follow the clock. They then repeat if the stored state is lost or restored from a backup.
+   * @defaultValue from the clock, so that epochs rise even if all disks are lost
    */
   readonly firstEpoch?: number;
   /**
@@ -158,7 +158,7 @@ export function checkOption(isFine: boolean, what: string): void {
  */
 export function checkOptions(given: GivenOptions, listed: readonly string[]): Checked {
   checkAlgorithm(given);
-  const { tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
+  const { tickMs = 250, cluster = "interregnum", queueMost = 256 } = given;
   const algorithm: CommonOptions<Vocabulary>["algorithm"] = given.algorithm ?? standard;
   const check = checkOption;
   const isMessage = given.isMessage ?? algorithm.isMessage?.bind(algorithm);
@@ -175,43 +175,40 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const all = ids.map((each) => names.of(each)).join(", ") || "nobody";
   check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
   const chosen = given.parameters ?? algorithm.parameters ?? null;
+  const unknown = findUnknownParameter(algorithm, chosen);
+  check(unknown === null, unknown ?? "");
   const isOurs = isProduction(algorithm, { self: id, processes: ids, parameters: null });
   const written = isOurs ? completeParameters(chosen, algorithm.parameters) : chosen;
   const withDefaults = fillFromModel(algorithm, written);
-  const { parameters: filled, warnings } = numberParameters(algorithm.protocol, withDefaults, listed);
+  const filled = numberParameters(algorithm.protocol, withDefaults, listed);
   const statedParameters =
     filled === withDefaults ? stateParameters(written, filled, fillParameters(algorithm.protocol, null)) : filled;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const hosted = hostAlgorithm(algorithm as Model);
-  const options = {
-    ...given,
-    algorithm: hosted,
-    isMessage: isMessage as MessageTest,
-    parameters: filled,
-  } as Checked["options"];
   const own = { self: id, processes: ids, parameters: filled };
   try {
-    checkSetup(hosted, own, names);
+    checkSetup(hosted, own, names, chosen);
   } catch (error) {
     throw describeMisspeltName(algorithm.protocol, filled, listed) ?? error;
   }
-  // The warnings come after that check. Otherwise they would give advice on a parameter that is only misspelt.
-  const ignored = listParameterWarnings("createElector", hosted.protocol, own, chosen);
-  for (const warning of [...warnings, ...ignored]) warn(given.onWarning, names.showInError(warning));
+  const epochs = findStoredEpochs(hosted, own);
+  const epochMistake = findFirstEpochMistake({ protocol: hosted.protocol, epochs }, own, given.firstEpoch);
+  check(epochMistake === null, epochMistake ?? "");
+  const options = {
+    ...given,
+    algorithm: copyWith(hosted, { epochs: epochs as Model["epochs"] }),
+    isMessage: isMessage as MessageTest,
+    parameters: filled,
+  } as Checked["options"];
   const agreesOnVoters = given.algorithm === undefined;
   const isTried = given.isMessage === undefined && !agreesOnVoters;
-  // A malformed parameter has its warning, and is no fault of the test.
-  if (isTried) checkMessageTest(hosted, options.isMessage, ignored.length === 0 ? filled : hosted.parameters);
+  if (isTried) checkMessageTest(hosted, options.isMessage, filled);
   const mostMs = Math.floor(mostWaitMs / restTicks(hosted.protocol, own));
   check(tickMs > 0, `tickMs is ${tickMs}\nGive a number of milliseconds above 0.`);
   check(tickMs <= mostMs, `tickMs is ${tickMs}\nGive at most ${mostMs}: no timer runs for more than 24 days.`);
   const graceMistake = findGraceMistake(given.graceMs);
   check(graceMistake === null, graceMistake ?? "");
   check(Number.isInteger(queueMost) && queueMost >= 1, `queueMost is ${queueMost}\nGive a whole number of at least 1.`);
-  check(
-    Number.isSafeInteger(firstEpoch) && firstEpoch >= 0,
-    `firstEpoch is ${firstEpoch}\nGive a whole number of at least 0.`,
-  );
   check(cluster !== "" && cluster.length <= 100, "cluster is empty, or longer than 100 characters");
   return { options, id, cluster, ids, names, tickMs, queueMost, statedParameters, agreesOnVoters };
 }
@@ -242,7 +239,12 @@ function isProduction({ protocol }: CommonOptions<Vocabulary>["algorithm"], clus
 }
 
 /** An algorithm checks its parameters when it makes its first state. That must happen before anything is opened. */
-function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cluster, names: Names): void {
+function checkSetup(
+  algorithm: CommonOptions<Vocabulary>["algorithm"],
+  given: Cluster,
+  names: Names,
+  written: unknown,
+): void {
   try {
     const cluster = arrangeCluster(algorithm, given);
     findRequirements(algorithm, cluster);
@@ -250,6 +252,8 @@ function checkSetup(algorithm: CommonOptions<Vocabulary>["algorithm"], given: Cl
     algorithm.protocol.timers(given);
     // A handover reads these, and must not be the first to miss a parameter.
     algorithm.requests?.(cluster.self, cluster);
+    const ignored = findIgnoredValue(algorithm.protocol, given, written);
+    checkOption(ignored === null, ignored ?? "");
     checkCopy(algorithm, cluster);
   } catch (cause) {
     const message = `createElector: ${cause instanceof Error ? cause.message : String(cause)}`;

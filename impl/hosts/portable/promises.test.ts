@@ -170,7 +170,7 @@ describe("a program that replaces another", () => {
 
 test("A load that always gives the text from the start loses no votes", async () => {
   const { model: algorithm, isMessage } = registry["raft"]!;
-  const [disk, alone] = [createMemoryStorage(), { processes: ["a"], algorithm, isMessage }];
+  const [disk, alone] = [createMemoryStorage(), { processes: ["a"], algorithm, isMessage, firstEpoch: 0 }];
   const first = await start("a", { ...alone, storage: disk });
   await advance(3_000);
   await settle(first.close());
@@ -338,7 +338,7 @@ describe("parameters", () => {
     [{ priority: { d: 1 } }, 'parameters.priority names "d", which is no process\nGive one of a, b, c.'],
     [{ witnesses: ["A"] }, 'parameters.witnesses names "A"'],
     ["leaderLease", "parameters is no object"],
-    [{ lease: true }, "there is no option lease"],
+    [{ lease: true }, "there is no parameter lease"],
   ])("%j are refused", async (parameters, message) => {
     await expect(start("a", { parameters })).rejects.toThrow(message);
   });

@@ -25,6 +25,7 @@ async function start(name: string, id: string, more: object = {}): Promise<Elect
     storage: { load: () => disk.text, save: (text: string) => sleep(3).then(() => isDead || disk.save(text)) },
     onError: (error: unknown) => isDead || codes.push((error as HostError).code),
     onWarning: () => {},
+    graceMs: 5_000,
     ...more,
   } as unknown as DefaultPortableOptions);
   elector.on("leader", ({ epoch }) => epochs.push(epoch!));
@@ -87,19 +88,8 @@ test.each(["garcia-molina", "stoller"].flatMap((name) => [0, 1].map((index) => [
   },
 );
 
-test("A firstEpoch that was ignored at the first start is ignored at a restart", async () => {
-  await startAll("omni-paxos", { firstEpoch: 1_000 });
-  const [leader] = listLeaders();
-  const id = names.find((each) => each !== leader)!;
-  open.get(id)!.kill();
-  await advance(3_000);
-  const restarted = await start("omni-paxos", id, { firstEpoch: 1_000 });
-  await advance(5_000);
-  expect(restarted.leaderName).toBe(leader);
-});
-
 test("A firstEpoch that is given later raises the stored epochs", async () => {
-  await startAll("omni-paxos");
+  await startAll("omni-paxos", { firstEpoch: 0 });
   for (const { kill } of [...open.values()]) kill();
   await advance(3_000);
   await startAll("omni-paxos", { firstEpoch: 1_000 });

@@ -137,12 +137,16 @@ test("A leader of Paxos that restarts does not lead beside its successor, and is
   expectOrderlyLeaders();
 });
 
-test.each([[[1]], [three]])("A leader of Paxos continues after a restart of all of %j", async (all) => {
-  await start(all, all, paxos);
-  const before = listLeaders();
-  await start(all, all, paxos);
-  expect([listLeaders(), epochs]).toEqual([before, [epochs[0], epochs[0]]]);
-});
+test.each([[[1]], [three]])(
+  "With firstEpoch, a leader of Paxos continues after a restart of all of %j",
+  async (all) => {
+    common = { firstEpoch: 0 };
+    await start(all, all, paxos);
+    const before = listLeaders();
+    await start(all, all, paxos);
+    expect([listLeaders(), epochs]).toEqual([before, [epochs[0], epochs[0]]]);
+  },
+);
 
 /** Five processes count their epochs from 0. Processes 1 and 2 miss some elections, and then all stop. */
 async function missElections(): Promise<void> {

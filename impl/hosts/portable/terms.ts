@@ -22,6 +22,8 @@ export interface Terms {
   readonly order?: readonly ProcessId[];
   /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
+  /** With a fixed list, the floor of the sender: see `../skips.ts`. */
+  readonly floor?: number | null;
   /** Tells two programs apart that have the same number and the same incarnation. */
   readonly token?: string;
   /** Present if the sender agrees on the voters with the others. Its `members` then need not be the same. */
@@ -47,6 +49,7 @@ export function termsOf(content: unknown): Terms | null {
     tickMs,
     order,
     highestEpoch,
+    floor,
     token,
     introduction,
   } = given;
@@ -63,6 +66,7 @@ export function termsOf(content: unknown): Terms | null {
     tickMs,
     ...(isList(order) ? { order } : {}),
     ...(Number.isSafeInteger(highestEpoch) ? { highestEpoch: highestEpoch as number } : {}),
+    ...(floor === null || Number.isSafeInteger(floor) ? { floor: floor as number | null } : {}),
     ...(typeof token === "string" ? { token } : {}),
     ...(introduction && { introduction }),
   };

@@ -58,7 +58,7 @@ class Run {
       protocol: raft,
       cluster: { self, processes },
       send: (to, text) => this.#send(self, to, text),
-      storage: { load: async () => this.#disks.get(self), save },
+      storage: { load: async () => this.#disks.get(self) ?? null, save },
       onLeader: ({ leader }) => this.leaders.set(self, leader),
       tickMs: 1,
       clock: { now: () => 1_000 * this.#agenda.now, wait: (ms, then) => this.#agenda.after(ms, then) },

@@ -7,7 +7,6 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import { bully } from "../../algorithms/bully/bully.ts";
 import { raft } from "../../algorithms/raft/raft.ts";
-import { stoller } from "../../algorithms/stoller/stoller.ts";
 import { Agenda } from "../memory/agenda.ts";
 import { formatKept } from "../stored-text.ts";
 import { createRunner, type HostError, type RunnerOptions } from "./index.ts";
@@ -67,6 +66,7 @@ function define(step: Protocol["step"]): Protocol {
     durable: (state) => state,
     leadership: () => ({ leader: null }),
     timers: () => ({}),
+    hostRequirements: () => ({ needs: [], lacks: [] }),
   };
 }
 
@@ -181,7 +181,7 @@ describe("A failure", () => {
 
   test.each(failures)("of save ends the lead and the runner: %s", async (failing) => {
     const save = vi.fn();
-    const { agenda, request, told, listErrors } = create({ ...alone, storage: { load() {}, save } });
+    const { agenda, request, told, listErrors } = create({ ...alone, storage: { load: () => null, save } });
     await settle();
     agenda.advance(1_000);
     save.mockImplementationOnce(failing);
@@ -213,8 +213,8 @@ describe("A failure", () => {
     [{ protocol: define(fail) }, "broken"],
     [{ onLeader: fail }, "broken"],
     [{ onLeader: async () => fail() }, "broken"],
-    [{ storage: { load() {}, save: () => ({ onsuccess: null }) } }, "a request of IndexedDB"],
-    [{ storage: { load() {}, save: () => Promise.reject({ target: { error: new Error("quota") } }) } }, "quota"],
+    [{ storage: { load: () => null, save: () => ({ onsuccess: null }) } }, "a request of IndexedDB"],
+    [{ storage: { load: () => null, save: () => Promise.reject({ target: { error: new Error("quota") } }) } }, "quota"],
     [{ storage: { load: () => "", save() {} } }, "return null if nothing was ever saved"],
     [{ protocol: { ...define((_, state) => [Object.assign(state!, { vote: 1 })]), init: () => ({}) } }, "in place"],
     [{ protocol: define(() => ({}) as never) }, "returns no array"],
@@ -235,7 +235,7 @@ describe("A failure", () => {
   });
 
   test("is thrown from a timer if there is no onError", async () => {
-    const { agenda } = create({ onError: undefined, storage: { load() {}, save: fail } });
+    const { agenda } = create({ onError: undefined, storage: { load: () => null, save: fail } });
     await settle();
     expect(() => agenda.advance(0)).toThrow("cannot save");
   });
@@ -342,24 +342,20 @@ test("Requests that wait for their writes hold up no message", async () => {
   expect([listMessages().length, storage.writes.length]).toEqual([1, 1]);
 });
 
-test("An algorithm whose epochs rise only with the help of its host gives a warning", () => {
-  expect([create({ protocol: stoller }).warnings, create().warnings]).toMatchObject([[{ code: "algorithm" }], []]);
-});
-
-test.each<readonly [string, (text: string | undefined) => unknown, number]>([
-  ["returns nothing", () => {}, 1],
-  ["resolves with nothing", async () => {}, 1],
-  ["returns what was saved", (text) => text, 0],
-  ["resolves with what was saved", async (text) => text, 0],
-])("The first save is read back from a load that %s", async (_, answer, count) => {
+test.each<readonly [string, (text: string | undefined) => unknown, boolean]>([
+  ["returns nothing", () => {}, true],
+  ["resolves with nothing", async () => {}, true],
+  ["returns what was saved", (text) => text, false],
+  ["resolves with what was saved", async (text) => text, false],
+])("The first save is read back from a load that %s", async (_, answer, stops) => {
   const saved: string[] = [];
   const load = vi.fn(() => answer(saved.at(-1)));
-  const { agenda, warnings, listMessages } = create({ storage: { load, save: (text: string) => saved.push(text) } });
+  const { agenda, sent, listErrors } = create({ storage: { load, save: (text: string) => saved.push(text) } });
   await settle();
   agenda.advance(1_000);
-  expect(listMessages()).toHaveLength(2);
   expect(load).toHaveBeenCalledTimes(2);
-  expect(warnings).toMatchObject(Array(count).fill({ message: expect.stringContaining("would lose the votes") }));
+  const refusal = { code: "disk-unreadable", message: expect.stringContaining("would lose the votes") };
+  expect([listErrors(), sent.length > 0]).toMatchObject(stops ? [[refusal], false] : [[], true]);
 });
 
 test.each([

@@ -33,8 +33,8 @@ export interface NamedRunner<V extends Vocabulary = Vocabulary> extends Runner<V
  * The runner handles one event at a time, writes before it sends, and drops messages from before a restart. It returns
  * at once, and starts when the storage has loaded. Messages and requests wait until then.
  *
- * If the protocol needs one order, the runner ignores a process with another list, and warns. At its first start, it
- * waits up to two ticks for the lists of the others. If the protocol needs every message, another list only warns.
+ * The runner refuses a process with another list, other parameters, or a tick that is unsafe beside its own, and warns.
+ * Before it starts, it may wait a few ticks for the others: to compare lists, or to learn whether all have restarted.
  *
  * @throws {@link HostError} with the code `option` if an option is wrong, and a RangeError if the algorithm cannot work
  * with the cluster

@@ -11,10 +11,12 @@ export interface Stored {
   readonly incarnation: number;
   /** Absent if the process has only waited so far. */
   readonly durable?: unknown;
-  /** The list with which the process took part last, if its protocol needs one order. */
+  /** The list with which the process took part last; in ascending order unless its protocol needs one order. */
   readonly order?: readonly ProcessId[];
   /** Present if the process has to meet a majority before it takes part again. */
   readonly isWaiting?: true;
+  /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
+  readonly highestEpoch?: number;
 }
 
 /** A call that takes longer gives a warning. It is not given up: a write that ends later could overwrite a newer vote. */
@@ -67,14 +69,13 @@ export class Disk {
     return continueWith(saved, () => this.#noteDuration(this.#settings.clock.now() - startMs));
   }
 
-  /** Warns if `load` has returned `undefined`, and still does after the first save. */
+  /** @throws HostError `disk-unreadable` if `load` has returned `undefined`, and returns nothing after the first save */
   readBack(): void | Promise<void> {
     if (!this.#mustReadBack) return;
     this.#mustReadBack = false;
     return continueWith(this.#read(), (text) => {
-      if (text !== undefined) return;
-      const what = "returns undefined from load after a save, so a restart would lose the votes";
-      this.#warn(what, "Let load return the string that save got last. Is a `return` missing?");
+      if (text !== undefined && text !== null) return;
+      throw this.#describeUnreadable(`it returns ${text} after a save, so a restart would lose the votes`);
     });
   }
 

@@ -5,6 +5,7 @@ import { findClusterMistake } from "../../algorithms/check-cluster.ts";
 import { dropUndefinedIn } from "../as-checked.ts";
 import { HostError } from "../error.ts";
 import { findProtocolMistake } from "../given-algorithm.ts";
+import { findIgnoredValue, findUnknownParameter } from "../ignored-parameters.ts";
 import { guardSteps } from "./guard.ts";
 
 /** Each wrapper remembers the states that it has cleaned, so `feed` must not make a new one for each input. */
@@ -37,4 +38,18 @@ export function readCluster<V extends Vocabulary>(caller: string, cluster: Parti
   const mistake = findClusterMistake(cluster, ["places"]);
   if (mistake !== null) throw describeMistake(caller, mistake);
   return { ...cluster, processes: [...cluster.processes], parameters: cluster.parameters ?? null };
+}
+
+/**
+ * Checks the parameters at a start. The caller should get these errors, and not `onError` later.
+ *
+ * @param protocol - as the user has given it
+ * @throws HostError `option`, or what the protocol's `init` throws for this cluster
+ */
+export function checkParameters(caller: string, protocol: Protocol, cluster: Cluster): void {
+  const unknown = findUnknownParameter({ protocol }, cluster.parameters);
+  if (unknown !== null) throw describeMistake(caller, unknown);
+  readProtocol(caller, protocol).init(cluster);
+  const ignored = findIgnoredValue(protocol, cluster, cluster.parameters);
+  if (ignored !== null) throw describeMistake(caller, ignored);
 }

@@ -13,12 +13,22 @@ export interface Letter {
   /** The latest incarnation of the receiver that the sender knows; `null` if it knows none. */
   readonly toIncarnation: number | null;
   /**
-   * The list of the sender, if its protocol needs one order. `"same"` stands for the list that the receiver has shown
-   * in `toIncarnation`.
+   * The list of the sender, if its protocol needs one order. `"same"` stands for the list and the parameters that the
+   * receiver has shown in `toIncarnation`.
    */
   readonly order?: readonly ProcessId[] | "same";
+  /** The list in ascending order, if the protocol counts by it but needs no order. */
+  readonly members?: readonly ProcessId[];
+  /** A checksum for each parameter that must be the same everywhere. The values may be long, or secret. */
+  readonly parameters?: Readonly<Record<string, string>>;
   /** The tick of the sender, if its protocol relies on time. */
   readonly tickMs?: number;
+  /** The floor of the sender: see `../skips.ts`. */
+  readonly floor?: number | null;
+  /** The latest epoch that the sender knows, if its protocol has a first process. */
+  readonly epoch?: number;
+  /** An epoch below which the sender accepts no leader, if the algorithm needs that. */
+  readonly highestEpoch?: number;
   readonly message?: unknown;
 }
 
@@ -33,15 +43,23 @@ export function parseLetter(text: unknown): Letter | null {
     const hasNames = [letter.protocol, letter.from, letter.to].every(isName);
     const hasReceiver = letter.toIncarnation === null || Number.isSafeInteger(letter.toIncarnation);
     const isAddressed = hasNames && hasReceiver && Number.isSafeInteger(letter.incarnation);
-    return runner === format && isAddressed && hasValidTerms(letter) ? letter : null;
+    return runner === format && isAddressed && hasValidTerms(letter) && hasValidEpochs(letter) ? letter : null;
   } catch {
     return null;
   }
 }
 
-function hasValidTerms({ order = [], tickMs = 1 }: Letter): boolean {
-  const isOrder = order === "same" || (Array.isArray(order) && order.every(isName));
-  return isOrder && typeof tickMs === "number";
+function hasValidTerms({ order = [], members = [], parameters = {}, tickMs = 1 }: Letter): boolean {
+  const hasLists = (order === "same" || isList(order)) && isList(members);
+  return hasLists && Object(parameters) === parameters && typeof tickMs === "number";
+}
+
+function hasValidEpochs({ floor, epoch = 0, highestEpoch = 0 }: Letter): boolean {
+  return [floor ?? 0, epoch, highestEpoch].every(Number.isSafeInteger);
+}
+
+function isList(value: unknown): boolean {
+  return Array.isArray(value) && value.every(isName);
 }
 
 function isName(value: unknown): boolean {

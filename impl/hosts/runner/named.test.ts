@@ -95,12 +95,12 @@ test("Quorums and requests name processes by their texts", async () => {
   expect(settle()).toEqual(["web-c"]);
 });
 
-test("A wrong name is refused or reported for its true reason", async () => {
+test("A wrong name is refused for its true reason", async () => {
   await expect(deploy(raftProduction, { priority: { "web-x": 1 } })).rejects.toThrow('names the process "web-x"');
   await expect(deploy(raftProduction, { priority: { "web-b": 1 }, witnesses: ["web-b"] })).rejects.toThrow(
     "process web-b has a priority and never stands",
   );
-  expect((await deploy(omniPaxos, { priority: { "web-x": 1 } })).warnings).toContain(
+  await expect(deploy(omniPaxos, { priority: { "web-x": 1 } })).rejects.toThrow(
     'createRunner: parameters.priority names "web-x", which is no process\nGive one of ["web-a","web-b","web-c"].',
   );
 });

@@ -1,14 +1,15 @@
 /** The options of `createRunner`, their checks and their defaults. */
+import type { Epochs } from "../../../spec/epochs.ts";
 import type { Leadership, PartialCluster, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { StoredEpochs } from "../../algorithms/requirements.ts";
 import { mostWaitMs } from "../clock.ts";
 import { HostError } from "../error.ts";
-import { listParameterWarnings } from "../ignored-parameters.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { findRequirements, type Requirements } from "../needs.ts";
 import { mostTicks } from "../runner.ts";
-import { warn } from "../warnings.ts";
-import { describeMistake, readCluster, readProtocol } from "./given.ts";
+import { findEpochsMistake, findFirstEpochMistake, findStoredEpochs } from "../stored-epochs.ts";
+import { checkParameters, describeMistake, readCluster, readProtocol } from "./given.ts";
 
 declare const setTimeout: ((then: () => void, ms: number) => unknown) | undefined;
 declare const clearTimeout: ((timeout: unknown) => void) | undefined;
@@ -17,7 +18,7 @@ declare const clearTimeout: ((timeout: unknown) => void) | undefined;
 export interface RunnerStorage {
   /**
    * Returns the text that was saved last; `null` or `undefined` if there is none. It is called at the start. If it
-   * returns `undefined`, it is called again after the first save, to detect a missing `return`.
+   * returns `undefined`, it is called again after the first save. The runner stops if it still returns nothing.
    */
   load(): string | null | undefined | PromiseLike<string | null | undefined>;
   /** Replaces the text as a whole, and returns or resolves once it survives a crash. Calls do not overlap. */
@@ -26,7 +27,10 @@ export interface RunnerStorage {
 
 /** The time of a runner. */
 export interface RunnerClock {
-  /** The time in milliseconds, which goes on across restarts as `Date.now()` does. */
+  /**
+   * The time in milliseconds since 1970, as from `Date.now()`. With a time before 2020, as in a simulation, epochs only
+   * count, and repeat if the storage is lost or restored.
+   */
   now(): number;
   /** Calls `then` after `ms` milliseconds, which can have a fraction. Returns a function that cancels the call. */
   wait(ms: number, then: () => void): () => void;
@@ -50,6 +54,14 @@ export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
   readonly onWarning?: (warning: HostError) => void;
   /** The length of a tick in milliseconds; 250 by default. A write and a message should take well under one tick. */
   readonly tickMs?: number;
+  /**
+   * The lowest epoch: a whole number from 0. With it, epochs do not follow the clock, and repeat if the storage is lost or
+   * restored from a backup.
+   * @defaultValue from the clock
+   */
+  readonly firstEpoch?: number;
+  /** Where your own protocol stores its epochs, as in a model. Without it, they do not follow the clock. */
+  readonly hostEpochs?: NoInfer<Pick<Epochs<V>, "durable" | "period" | "areMadeByFirst">> | undefined;
   /** Replaces `Date.now`, `setTimeout` and `clearTimeout`. */
   readonly clock?: RunnerClock;
   /** Replaces `Math.random`, which draws the timeouts. */
@@ -60,6 +72,8 @@ export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
 export interface Settings extends Omit<RunnerOptions, "cluster"> {
   readonly cluster: Cluster;
   readonly requirements: Requirements;
+  /** The option `hostEpochs`, or what the hosts know of the algorithm. */
+  readonly epochs: StoredEpochs | undefined;
   readonly tickMs: number;
   readonly clock: RunnerClock;
   readonly random: () => number;
@@ -76,6 +90,8 @@ const kinds: Readonly<Record<keyof RunnerOptions, Kind>> = {
   onError: "function",
   onWarning: "function",
   tickMs: "number",
+  firstEpoch: "number",
+  hostEpochs: "object",
   clock: "object",
   random: "function",
 };
@@ -89,20 +105,24 @@ export function readSettings(given: RunnerOptions): Settings {
   demandFunctions("the options", options, ["send"]);
   demandFunctions("storage", options.storage, ["load", "save"]);
   demandFunctions("clock", clock, ["now", "wait"]);
-  // Our algorithms check their cluster here. The caller should get that error, and not `onError` later.
-  protocol.init(cluster);
-  for (const warning of listParameterWarnings(name, options.protocol, cluster, cluster.parameters))
-    warn(options.onWarning, warning);
+  checkParameters(name, options.protocol, cluster);
   checkTick(tickMs, Math.max(1, ...Object.values(protocol.timers(cluster)).map(mostTicks)));
-  if (protocol.hostRequirements?.(cluster).needs.includes("highest epoch")) {
-    const what = `in a runner, a new leader of ${protocol.name} can have a lower epoch than the last`;
-    warn(
-      options.onWarning,
-      new HostError("algorithm", `${what}\nIf you need a fencing token, use Raft or hosts/portable.`),
-    );
+  const epochs = readEpochs(protocol, cluster, options);
+  const requirements = findRequirements({ protocol, epochs }, cluster);
+  return { ...options, protocol, cluster, requirements, epochs, tickMs, clock, random };
+}
+
+function readEpochs(protocol: Protocol, cluster: Cluster, options: RunnerOptions): StoredEpochs | undefined {
+  const { hostEpochs, firstEpoch } = options;
+  if (hostEpochs !== undefined) {
+    demandFunctions("hostEpochs", hostEpochs, ["durable"]);
+    const unfit = findEpochsMistake({ protocol, epochs: hostEpochs }, cluster);
+    if (unfit !== null) throw describeMistake(name, unfit);
   }
-  const requirements = findRequirements({ protocol }, cluster);
-  return { ...options, protocol, cluster, requirements, tickMs, clock, random };
+  const epochs = findStoredEpochs({ protocol, epochs: hostEpochs }, cluster);
+  const mistake = findFirstEpochMistake({ protocol, epochs }, cluster, firstEpoch);
+  if (mistake !== null) throw describeMistake(name, mistake);
+  return epochs;
 }
 
 function demandFunctions(place: string, owner: unknown, functions: readonly string[]): void {

@@ -13,9 +13,12 @@ export class Post {
   /** The remedies for ignored texts that a warning has named. */
   readonly #advised: Set<string> = new Set();
   readonly #refused: RefusedMessages;
+  readonly #meetStranger: (letter: Letter) => void;
 
-  constructor(settings: Settings) {
+  /** @param meetStranger - gets each letter from a process of this protocol that is not in the list */
+  constructor(settings: Settings, meetStranger: (letter: Letter) => void) {
     this.#settings = settings;
+    this.#meetStranger = meetStranger;
     this.#refused = new RefusedMessages({
       self: settings.cluster.self,
       listed: settings.cluster.processes,
@@ -39,6 +42,7 @@ export class Post {
     // A network may deliver each text to all processes.
     if (letter.to !== cluster.self) return null;
     if (!cluster.processes.includes(letter.from)) {
+      if (letter.protocol === protocol.name) this.#meetStranger(letter);
       const stranger = showForeignText(String(letter.from));
       return this.#ignore(`process ${stranger}, which is not in its list`, "Give all processes the same list.");
     }

@@ -1,8 +1,11 @@
 /** Connects the runner of all hosts to the storage, the network and the clock of a user. */
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
+import { findLeastEpoch } from "../clock-epochs.ts";
 import { HostError, markFatal } from "../error.ts";
+import { Premises } from "../premises.ts";
 import { drawnTicks, Runner } from "../runner.ts";
+import { Skips } from "../skips.ts";
 import { warn } from "../warnings.ts";
 import { Admission } from "./admission.ts";
 import { Disk, type Stored } from "./disk.ts";
@@ -15,15 +18,21 @@ import { WaitingRoom } from "./waiting-room.ts";
 /** While this many events wait for the storage or for other processes, further messages are lost. */
 const mostWaiting = 10_000;
 
+/** How long a restart waits for an answer before it skips epochs. A network may have to connect first. */
+const askingTicks = 8;
+
 /** One process, from its start to its stop. */
 export class RunningProcess {
   readonly #settings: Settings;
   readonly #disk: Disk;
   readonly #post: Post;
   readonly #admission: Admission;
+  readonly #premises: Premises;
+  /** It reads the clock, so it is made at the start, where a failure of the clock stops the process. */
+  #skips!: Skips;
   /** The algorithm; `null` while the storage loads, and while the process waits for others. */
   #runner: Runner<Vocabulary> | null = null;
-  /** `null` unless the process waits for others with its list: see `admission.ts`. */
+  /** `null` unless the process waits for others: see `admission.ts` and `../skips.ts`. */
   #waitingRoom: WaitingRoom | null = null;
   /** The value in the storage; `undefined` if the algorithm has never run. */
   #durable: unknown;
@@ -44,8 +53,15 @@ export class RunningProcess {
   constructor(settings: Settings) {
     this.#settings = settings;
     this.#disk = new Disk(settings);
-    this.#post = new Post(settings);
+    this.#post = new Post(settings, (letter) => this.#enqueue(() => this.#answerStranger(letter)));
     this.#admission = new Admission(settings);
+    this.#premises = new Premises(settings.cluster.self, settings.requirements, {
+      // A runner never resigns.
+      rest: () => () => {},
+      tell: (leadership) => void this.#tell(leadership),
+      reboot: () => this.#restart(),
+      remember: () => this.#enqueue(() => this.#write(this.#durable, () => {})),
+    });
     // It starts a moment later, so that the caller's functions can already use what `createRunner` returns.
     this.#after(Promise.resolve(), () => this.#after(this.#disk.load(), (stored) => this.#begin(stored)));
   }
@@ -80,6 +96,7 @@ export class RunningProcess {
   #stopAlgorithm(): void {
     this.#runner?.stop();
     this.#runner = null;
+    this.#premises.stop();
     if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
   }
 
@@ -87,8 +104,22 @@ export class RunningProcess {
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
     this.#reincarnate(stored?.incarnation ?? 0);
-    if (this.#admission.mayTakePart()) this.#startAlgorithm();
+    const { protocol, epochs, hostEpochs, cluster, requirements, firstEpoch, clock } = this.#settings;
+    const readClock = (): number => findLeastEpoch(clock.now());
+    const algorithm = { protocol, epochs, hostEpochs };
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock });
+    this.#premises.hear(stored?.highestEpoch ?? 0);
+    this.#startOrWait();
+  }
+
+  #startOrWait(): void {
+    if (this.#mayStart(0)) this.#startAlgorithm();
     else this.#wait();
+  }
+
+  #mayStart(waitedTicks: number): boolean {
+    if (!this.#admission.mayTakePart(waitedTicks)) return false;
+    return waitedTicks >= askingTicks || this.#admission.hasChanged || !this.#skips.mustAsk(this.#durable);
   }
 
   #reincarnate(last: number): void {
@@ -102,13 +133,17 @@ export class RunningProcess {
 
   #startAlgorithm(): void {
     const early = this.#waitingRoom?.close() ?? [];
+    // Others may still wait for an answer that names their incarnation.
+    if (this.#waitingRoom !== null) this.#hasGreeted = false;
     this.#waitingRoom = null;
+    const hasChanged = this.#durable !== undefined && this.#admission.hasChanged;
+    const durable = this.#skips.boot(this.#durable, hasChanged, this.#premises.highestEpoch);
     this.#admission.noteStart();
     const runner = new Runner(this.#settings.protocol, this.#settings.cluster, {
       write: (durable, done) => this.#write(durable, done),
       send: (to, incarnation, message) => this.#send(to, incarnation, message),
       arm: (_timer, ticks, ring) => this.#arm(ticks, ring),
-      tell: (_before, after) => void this.#tell(after),
+      tell: (_before, after) => this.#premises.tell(after),
       refuse: (from) => this.#greet(from),
       note() {},
     });
@@ -119,24 +154,24 @@ export class RunningProcess {
           runner.feed({ type: "meeting", with: other, incarnation }),
     );
     this.#actions.unshift(...meetings, ...early.map((letter) => () => this.#deliver(letter)));
-    runner.boot(this.#incarnation, this.#durable);
+    runner.boot(this.#incarnation, durable);
   }
 
   /** To the others, this is a crash and a restart. */
-  #withdraw(): void {
+  #restart(): void {
     this.#stopAlgorithm();
     this.#actions.unshift(() => {
       this.#reincarnate(this.#incarnation);
-      this.#wait();
+      this.#startOrWait();
     });
   }
 
   /** The greetings name the incarnation, so it has to be stored first. */
   #wait(): void {
-    this.#admission.noteWait();
+    if (!this.#admission.mayTakePart()) this.#admission.noteWait();
     this.#waitingRoom = new WaitingRoom(this.#settings, {
       afterTick: (then) => this.#setTimer(1, then),
-      listMissing: () => this.#admission.missing,
+      listMissing: () => [...new Set([...this.#admission.missing, ...this.#skips.unmet])],
       greet: (other) => this.#greet(other),
       reconsider: () => this.#enqueue(() => this.#startOrWithdraw()),
     });
@@ -144,10 +179,12 @@ export class RunningProcess {
   }
 
   #write(durable: unknown, done: () => void): void {
+    const { highestEpoch } = this.#premises;
     const stored = {
       incarnation: this.#incarnation,
       ...(durable !== undefined && { durable }),
       ...this.#admission.kept,
+      ...(highestEpoch > 0 && { highestEpoch }),
     };
     this.#after(this.#disk.save(stored), () => {
       if (this.#isStopped) return;
@@ -170,13 +207,35 @@ export class RunningProcess {
     if (this.#isStopped || !this.#admission.mayGreet) return;
     const known = this.#runner === null ? this.#admission.met.get(to) : this.#runner.hosted?.known[to];
     const toIncarnation = known ?? null;
-    this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms });
+    this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms, ...this.#news });
+  }
+
+  /** A process that lists this one, but is not listed here, must learn of that. It could elect a leader of its own. */
+  #answerStranger({ from: to, incarnation: toIncarnation, toIncarnation: known }: Letter): void {
+    if (known !== null || !this.#hasGreeted) return;
+    this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms, ...this.#news });
+  }
+
+  /** What each letter says about epochs. */
+  get #news(): Pick<Letter, "floor" | "epoch" | "highestEpoch"> {
+    const highestEpoch = Math.max(this.#premises.highestEpoch, this.#skips.own);
+    const epoch = this.#settings.requirements.needs.includes("first process") ? this.#told.epoch : undefined;
+    return { ...this.#skips.terms, ...(epoch !== undefined && { epoch }), ...(highestEpoch > 0 && { highestEpoch }) };
+  }
+
+  /** Only a letter to this incarnation counts. Any other could have waited in the network since before a stop of all. */
+  #hearNews(letter: Letter): void {
+    const { from, toIncarnation, highestEpoch = 0 } = letter;
+    if (toIncarnation !== this.#incarnation) return;
+    this.#skips.meet(from, letter, this.#runner === null ? this.#durable : undefined);
+    this.#premises.hear(highestEpoch);
+    if (this.#runner !== null && this.#skips.hear(highestEpoch, this.#told)) this.#restart();
   }
 
   #send(to: ProcessId, toIncarnation: number | null, message: unknown): void {
     const incarnation = this.#incarnation;
     const runner = this.#runner;
-    const terms = this.#admission.findTermsFor(to, toIncarnation);
+    const terms = { ...this.#admission.findTermsFor(to, toIncarnation), ...this.#news };
     if (to !== this.#settings.cluster.self) this.#post.send({ incarnation, to, toIncarnation, ...terms, message });
     else this.#enqueue(() => runner?.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));
   }
@@ -184,10 +243,11 @@ export class RunningProcess {
   #take(letter: Letter): void {
     const { from, incarnation, toIncarnation, message } = letter;
     if (toIncarnation !== null && toIncarnation > this.#incarnation) throw this.#describeSuccessor(from);
-    const isAccepted = this.#admission.judge(letter, this.#incarnation) && message !== undefined;
+    const isAccepted = this.#admission.judge(letter, this.#incarnation);
     // `onWarning` may have stopped the runner.
     if (this.#isStopped) return;
-    if (isAccepted) this.#deliver(letter);
+    if (isAccepted) this.#hearNews(letter);
+    if (isAccepted && message !== undefined) this.#deliver(letter);
     else {
       this.#runner?.feed({ type: "meeting", with: from, incarnation });
       if (toIncarnation !== this.#incarnation) this.#greet(from);
@@ -203,9 +263,9 @@ export class RunningProcess {
   }
 
   #startOrWithdraw(): void {
-    const mayTakePart = this.#admission.mayTakePart(this.#waitingRoom?.ticks);
-    if (mayTakePart && this.#waitingRoom !== null) this.#startAlgorithm();
-    else if (!mayTakePart && this.#runner !== null) this.#withdraw();
+    if (this.#waitingRoom !== null) {
+      if (this.#mayStart(this.#waitingRoom.ticks)) this.#startAlgorithm();
+    } else if (this.#runner !== null && !this.#admission.mayTakePart()) this.#restart();
   }
 
   /** The other process will refuse every message of this one. */
@@ -234,6 +294,7 @@ export class RunningProcess {
   /** A leader whose work has failed must not keep the lead. The election does not wait for an async `onLeader`. */
   async #tell(leadership: Leadership): Promise<void> {
     this.#told = leadership;
+    if (leadership.leader !== null) this.#admission.noteLeader();
     try {
       await this.#settings.onLeader?.({ ...leadership });
     } catch (error) {

@@ -5,7 +5,7 @@ import type { PartialCluster, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Hosted, Input, Turn } from "../interpreter.ts";
 import * as interpreter from "../interpreter.ts";
-import { describeMistake, readCluster, readProtocol } from "./given.ts";
+import { checkParameters, describeMistake, readCluster, readProtocol } from "./given.ts";
 import type { NamedCluster, NamedHosted, NamedInput, NamedTurn } from "./named.ts";
 
 /**
@@ -54,12 +54,10 @@ export function boot(protocol: Protocol, cluster: object, incarnation: number, d
   if (typeof Object(durable).then === "function") {
     throw describeMistake("boot", "the durable value is a promise\nAwait it first.");
   }
-  return interpreter.boot(
-    readProtocol("boot", protocol),
-    readCluster("boot", cluster as PartialCluster),
-    incarnation,
-    durable,
-  );
+  const guarded = readProtocol("boot", protocol);
+  const whole = readCluster("boot", cluster as PartialCluster);
+  checkParameters("boot", protocol, whole);
+  return interpreter.boot(guarded, whole, incarnation, durable);
 }
 
 /**

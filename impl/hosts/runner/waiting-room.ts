@@ -70,8 +70,8 @@ export class WaitingRoom {
 
   #warnOfWait(missing: readonly ProcessId[]): void {
     const { cluster, onWarning } = this.#settings;
-    const what = `process ${cluster.self} takes no part until more processes have its list: ${cluster.processes.join(", ")}`;
-    const remedy = `Start process ${missing.join(", ")} with this list, and check that send reaches them.`;
+    const what = `process ${cluster.self} takes no part until more processes have its list and settings: ${cluster.processes.join(", ")}`;
+    const remedy = `Start process ${missing.join(", ")} with these, and check that send reaches them.`;
     warn(onWarning, new HostError("no-leader", `${what}\n${remedy}`));
   }
 }

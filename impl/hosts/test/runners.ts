@@ -13,14 +13,18 @@ export class Runners {
   readonly reigns: { readonly leader: ProcessId; readonly epoch: number | undefined }[] = [];
   /** Whether the network loses a text. Otherwise it takes a hundredth of a tick, and waits for a first start. */
   loses: (from: ProcessId, to: ProcessId) => boolean = () => false;
+  /** The text in the storage of each process. */
+  disks: Map<ProcessId, string> = new Map();
   readonly #protocol: Protocol;
+  readonly #startMs: number;
   readonly #agenda = new Agenda();
   readonly #random = chances(1);
-  readonly #disks: Map<ProcessId, string> = new Map();
   readonly #early: Map<ProcessId, string[]> = new Map();
   readonly #known: Map<ProcessId, ProcessId | null> = new Map();
 
-  constructor(protocol: Protocol) {
+  /** @param startMs - what the clock shows at first. With 0, epochs only count */
+  constructor(protocol: Protocol, startMs = 0) {
+    this.#startMs = startMs;
     this.#protocol = protocol;
   }
 
@@ -49,14 +53,14 @@ export class Runners {
       protocol: this.#protocol,
       cluster: { self, processes },
       send: (to, text) => this.loses(self, to) || this.#agenda.after(1, () => this.#deliver(to, text)),
-      storage: { load: () => this.#disks.get(self) ?? null, save: (text) => void this.#disks.set(self, text) },
+      storage: { load: () => this.disks.get(self) ?? null, save: (text) => void this.disks.set(self, text) },
       onLeader: ({ leader, epoch }) => {
         this.#known.set(self, leader);
         if (leader === self) this.reigns.push({ leader, epoch });
       },
       onWarning: (warning) => this.warnings.push(warning),
       tickMs,
-      clock: { now: () => this.#agenda.now, wait: (ms, then) => this.#agenda.after(ms, then) },
+      clock: { now: () => this.#startMs + this.#agenda.now, wait: (ms, then) => this.#agenda.after(ms, then) },
       random: this.#random,
       ...changes,
     });

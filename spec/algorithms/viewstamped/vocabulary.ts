@@ -116,6 +116,8 @@ export interface ViewstampedDurable {
   readonly view: ViewNumber;
   /** How often the process has recovered. Answers to earlier questions are ignored. */
   readonly nonce: number;
+  /** A host sets this to let a new process begin in a later view. No process stores it. */
+  readonly isNew?: true;
 }
 
 /** The vocabulary of Viewstamped Replication. */

@@ -1,17 +1,17 @@
 /**
  * The membership of a process that was given an `algorithm`: it counts by the list in its options. All processes stop
- * before that list changes. They then start in a later epoch, so that the new list repeats no epoch of the old one.
+ * before that list changes. They then start in a later epoch, as after any stop of all: see `../../skips.ts`.
  */
 
 import type { Leadership } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
 import { restrictCandidacy } from "../../candidacy.ts";
-import { epochAt, raised, startsFromDisk } from "../../first-epoch.ts";
+import { watchClock } from "../../clock-epochs.ts";
 import { pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
+import { Skips } from "../../skips.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
-import { HostError } from "../error.ts";
 import type { Frame } from "../frames.ts";
 import { mostWaiting } from "../limits.ts";
 import type { Membership, Parts, Start } from "../membership.ts";
@@ -20,7 +20,6 @@ import type { News } from "../pulse.ts";
 import type { MembershipTerms, Terms } from "../terms.ts";
 import { Admission } from "./admission.ts";
 import { Revival } from "./revival.ts";
-import { Skips } from "./skips.ts";
 
 export class FixedList implements Membership {
   readonly cluster: Cluster;
@@ -33,6 +32,8 @@ export class FixedList implements Membership {
   #early: { readonly frame: Frame; readonly atMs: number }[] | null = null;
   /** The processes that this boot would like to reach before it starts. */
   #awaited: readonly ProcessId[] = [];
+  /** Whether this boot would skip epochs, and still has time to learn from the others that it need not. */
+  #isAsking = false;
   /** The processes because of which this one has left the election. The next boot looks for them before it starts. */
   readonly #opponents: Set<ProcessId> = new Set();
 
@@ -42,7 +43,9 @@ export class FixedList implements Membership {
     this.#parts = parts;
     this.#admission = new Admission(checked, parts.requirements);
     this.#revival = new Revival(checked.id);
-    this.#skips = new Skips(parts.requirements);
+    const { algorithm, firstEpoch } = checked.options;
+    const { requirements, warn } = parts;
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock: watchClock(warn) });
   }
 
   get news(): Omit<News, "reigns"> {
@@ -62,7 +65,8 @@ export class FixedList implements Membership {
     const mayBeUnfit = requirements.needs.includes("fit to lead") && lifecycle.hasFailed;
     const others = needsAnswers || mayBeUnfit ? mayBeUp.filter((other) => other !== this.cluster.self) : [];
     this.#awaited = [...others, ...this.#opponents];
-    if (!mustWait && this.#awaited.length === 0) {
+    this.#isAsking = !this.#admission.hasChanged(kept) && this.#skips.mustAsk(kept?.durable);
+    if (!mustWait && !this.#isAsking && this.#awaited.length === 0) {
       this.#start([]);
       return;
     }
@@ -74,6 +78,7 @@ export class FixedList implements Membership {
       this.#early = [];
       clock.arm(network.meetingMs, () => {
         this.#awaited = [];
+        this.#isAsking = false;
         this.#startIfSafe();
       });
       network.open(incarnation);
@@ -88,7 +93,7 @@ export class FixedList implements Membership {
 
   describeTerms(): MembershipTerms {
     const { lists, parameters } = this.#admission;
-    return { ...lists, ...parameters, epoch: this.#epoch, ...this.#highest };
+    return { ...lists, ...parameters, epoch: this.#epoch, ...this.#highest, ...this.#skips.terms };
   }
 
   judge(other: Other, terms: Terms): ConnectionRefusal | null {
@@ -99,6 +104,7 @@ export class FixedList implements Membership {
     if (warning !== undefined) warnOnce(warning);
     if (refusal === null) {
       this.#revival.meet(other.id, terms.epoch ?? 0);
+      this.#skips.meet(other.id, terms, this.#parts.files.kept?.durable);
       premises.hear(terms.highestEpoch ?? 0);
       premises.meet(terms.epoch ?? 0);
     }
@@ -130,7 +136,7 @@ export class FixedList implements Membership {
     const { gate, premises, findLeadership } = this.#parts;
     if (reigns) this.#stayOutIfUnfit();
     premises.hear(highestEpoch);
-    if (this.#skips.hear(highestEpoch, findLeadership(), this.cluster)) gate.reboot();
+    if (this.#skips.hear(highestEpoch, findLeadership())) gate.reboot();
   }
 
   noteConnections(): void {
@@ -167,10 +173,11 @@ export class FixedList implements Membership {
   }
 
   #startIfSafe(): void {
-    const { gate, network } = this.#parts;
+    const { files, gate, network } = this.#parts;
     const early = this.#early;
     if (gate.isClosed || gate.isResting || early === null) return;
     if (this.#admission.mustWait || !this.#awaited.every((other) => network.reaches(other))) return;
+    if (this.#isAsking && this.#skips.mustAsk(files.kept?.durable)) return;
     this.#early = null;
     const start = (): void => {
       const oldestMs = performance.now() - network.mostAgeMs;
@@ -189,40 +196,25 @@ export class FixedList implements Membership {
 
   /** Starts the algorithm, and gives it the messages that have waited. */
   #start(frames: readonly Frame[]): void {
-    const hasChanged = this.#admission.hasChanged(this.#parts.files.kept);
     this.#opponents.clear();
-    this.#parts.start(() => this.#describeStart(hasChanged));
+    this.#parts.start(() => this.#describeStart());
     if (this.#parts.gate.isClosed) return;
-    if (hasChanged || this.#skips.least > 0) this.#skips.note(this.#epoch ?? 0);
     for (const frame of frames) this.#parts.receive(frame);
   }
 
-  #describeStart(hasChanged: boolean): Start {
+  #describeStart(): Start {
     const { requirements, files, lifecycle, premises, findHosted } = this.#parts;
-    const { algorithm, firstEpoch } = this.#options;
-    const { protocol } = algorithm;
+    const { protocol } = this.#options.algorithm;
     const { cluster } = this;
-    const { kept } = files;
     const admission = this.#admission;
-    const isIgnored =
-      firstEpoch !== undefined &&
-      !hasChanged &&
-      (kept?.durable === undefined ? !startsFromDisk(protocol, cluster) : kept.ignoredEpoch === firstEpoch);
-    const fromClock = kept?.durable === undefined ? epochAt(Date.now()) : 0;
-    const least = hasChanged ? this.#findEpochAfterChange() : isIgnored ? 0 : (firstEpoch ?? fromClock);
-    const first = Math.max(least, premises.highestEpoch, this.#skips.least);
-    const shifted = raised(algorithm, cluster, kept?.durable, first);
+    const durable = this.#skips.boot(files.kept?.durable, admission.hasChanged(files.kept), premises.highestEpoch);
     const { storesDecision } = findTraits(requirements);
-    // Two processes must not carry different decisions into the same later epoch.
-    const isDropped = storesDecision && shifted !== kept?.durable;
-    const durable = isDropped ? raised(algorithm, cluster, undefined, first) : shifted;
     if (storesDecision) this.#revival.start(protocol.leadership(cluster, protocol.init(cluster, durable)));
     return {
       protocol,
       cluster,
       durable,
       describeFile: (written) => ({
-        ...(isIgnored ? { ignoredEpoch: firstEpoch } : {}),
         durable: written,
         ...admission.lists,
         voting: admission.voting,
@@ -234,23 +226,6 @@ export class FixedList implements Membership {
         return restrictCandidacy(paced, () => lifecycle.mayLead);
       },
     };
-  }
-
-  /**
-   * The lowest epoch of a changed list. Only the clock or the user knows how far the processes of the old list have come.
-   *
-   * @throws HostError `option` if `firstEpoch` is not even above the stored epoch
-   */
-  #findEpochAfterChange(): number {
-    const { algorithm, firstEpoch } = this.#options;
-    const stored = algorithm.epochs?.durable === undefined ? null : this.#epoch;
-    if (stored === null) return firstEpoch ?? epochAt(Date.now());
-    if (firstEpoch === undefined) return Math.max(epochAt(Date.now()), stored + 1);
-    if (firstEpoch > stored) return firstEpoch;
-    throw new HostError(
-      "option",
-      `the list of processes or voters has changed, and firstEpoch is ${firstEpoch}, although this process has reached epoch ${stored}\nEpochs would repeat. Start all processes with a firstEpoch above the latest epoch, or leave it out.`,
-    );
   }
 
   /** Another process has a reign. One that could not work must not take the lead from it. */

@@ -1,4 +1,4 @@
-/** Runners whose lists differ. */
+/** Runners whose lists, parameters or ticks differ. */
 import { setImmediate as settle } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { registry } from "../../../../model/catalogue/registry.ts";
@@ -36,11 +36,18 @@ describe.each(Object.keys(registry))("%s", (name) => {
   }
 
   if (needs.includes("every message")) {
-    test("elects if each list begins with its own process and describes the same ring, and warns", async () => {
+    test("elects if each list begins with its own process and describes the same ring", async () => {
       const runners = deploy(name);
       for (const self of all) await runners.start(self, [...all.slice(self - 1), ...all.slice(0, self - 1)]);
       runners.pass(30);
-      expect([runners.leaders.length, runners.listWarnings("order").length]).toEqual([1, 6]);
+      expect([runners.leaders.length, runners.listWarnings("order").length]).toEqual([1, 0]);
+    });
+
+    test("has no leader if the lists describe different rings", async () => {
+      const runners = deploy(name);
+      for (const self of all) await runners.start(self, putFirst(self));
+      runners.pass(30);
+      expect([runners.reigns, runners.listWarnings("order").length]).toEqual([[], 4]);
     });
 
     test("elects if each process reaches only its neighbours", async () => {
@@ -89,9 +96,9 @@ test("The warnings name both lists, and the processes that are missing", async (
   expect(ofFirst.map(({ code, message }) => `${code}: ${message.split("\n")[0]}`)).toEqual([
     "order: process 1 lists the processes in another order than process 2: 1, 2, 3 here; 2, 1, 3 there",
     "members: process 1 lists other processes than process 3: 1, 2, 3 here; 1, 2, 3, 4 there",
-    "no-leader: process 1 takes no part until more processes have its list: 1, 2, 3",
+    "no-leader: process 1 takes no part until more processes have its list and settings: 1, 2, 3",
   ]);
-  expect(ofFirst[2]!.message).toContain("Start process 2, 3 with this list");
+  expect(ofFirst[2]!.message).toContain("Start process 2, 3 with these");
 });
 
 test("Lost greetings are repeated", async () => {
@@ -358,17 +365,11 @@ describe("A user's protocol", () => {
     };
   }
 
-  test("that states no needs starts at once, and gets a warning of another list", async () => {
+  test("that states no needs has no leader beside another list", async () => {
     const runners = new Runners(define());
-    await runners.start(1, all);
-    expect(runners.leaders).toEqual([1]);
-    await runners.start(2, putFirst(2));
-    runners.pass(1);
-    expect(runners.leaders).toEqual([1, 2]);
-    expect(runners.warnings.map(({ code, message }) => [code, message.includes("two processes can lead")])).toEqual([
-      ["order", true],
-      ["order", true],
-    ]);
+    for (const self of [1, 2]) await runners.start(self, putFirst(self));
+    runners.pass(10);
+    expect([runners.reigns, runners.listWarnings("order").length]).toEqual([[], 2]);
   });
 
   test("that needs one order takes no part beside a process that shows no list", async () => {
@@ -418,19 +419,108 @@ describe("A user's protocol", () => {
 });
 
 test.each([
-  ["lease", 2],
-  ["bully", 2],
-  ["raft", 0],
-])("With different ticks, two runners of %s give %i warnings, and elect", async (name, count) => {
+  ["lease", 2, 0],
+  ["bully", 2, 0],
+  ["raft", 0, 1],
+])("With different ticks, two runners of %s give %i warnings, and have %i leaders", async (name, warnings, leaders) => {
   const runners = deploy(name);
   await runners.start(1, [1, 2]);
   await runners.start(2, [1, 2], { tickMs: 110 });
   runners.pass(30);
-  expect([runners.listWarnings("tick").length, runners.leaders.length]).toEqual([count, 1]);
+  expect([runners.listWarnings("tick").length, runners.leaders.length]).toEqual([warnings, leaders]);
 });
 
-test.each([{ order: 3 }, { order: [null] }, { tickMs: "1" }])("A text with %j is no letter", (fields) => {
-  const letter = { runner: 1, protocol: "lease", from: 1, incarnation: 1, to: 2, toIncarnation: null };
-  expect(parseLetter(JSON.stringify(letter))).not.toBeNull();
-  expect(parseLetter(JSON.stringify({ ...letter, ...fields }))).toBeNull();
+test("A lease goes on without a candidate that has another tick", async () => {
+  const runners = deploy("lease");
+  await runners.start(1, five);
+  await runners.start(2, five, { tickMs: 110 });
+  await runners.start(3, five);
+  runners.pass(30);
+  expect(runners.reigns.map(({ leader }) => leader)).toEqual([3]);
 });
+
+describe("Runners with other members", () => {
+  test("do not elect beside a single process that does not list them", async () => {
+    const runners = deploy("raft");
+    await runners.start(1, [1]);
+    runners.pass(10);
+    for (const self of [2, 3]) await runners.start(self, all);
+    runners.pass(30);
+    expect([runners.reigns, runners.listWarnings("members").length]).toEqual([[{ leader: 1, epoch: 1 }], 2]);
+    await runners.start(1, all);
+    runners.pass(30);
+    expect([runners.leaders.length, runners.reigns.length]).toEqual([1, 2]);
+  });
+
+  test("do not elect although each list has a majority", async () => {
+    const runners = deploy("raft");
+    for (const self of all) await runners.start(self, all);
+    runners.pass(10);
+    for (const self of [3, 4, 5]) await runners.start(self, five);
+    runners.pass(60);
+    expect([runners.leaders.length, runners.reigns.filter(({ leader }, at) => at > 0 && leader > 2)]).toEqual([1, []]);
+  });
+
+  test("do not keep a process of the running majority out after its restart", async () => {
+    const runners = deploy("raft");
+    for (const self of [1, 2]) await runners.start(self, all);
+    runners.pass(10);
+    await runners.start(3, five);
+    await runners.start(1, all);
+    runners.pass(30);
+    expect(runners.leaders).toHaveLength(1);
+  });
+});
+
+describe("Parameters", () => {
+  async function elect(
+    name: string,
+    find: (self: number) => object,
+    listOf = (_self: number) => all,
+  ): Promise<Runners> {
+    const runners = deploy(name);
+    for (const self of all) {
+      const processes = listOf(self);
+      await runners.start(self, processes, { cluster: { self, processes, parameters: find(self) } });
+    }
+    runners.pass(30);
+    return runners;
+  }
+
+  test("that differ keep the minority out, and the warning shows no value", async () => {
+    const runners = await elect("raft-production", (self) => (self === 3 ? { learners: [1, 2] } : {}));
+    expect([runners.leaders.length, runners.findLeaderOf(3)]).toEqual([1, null]);
+    expect(runners.reigns.filter(({ leader }) => leader === 3)).toEqual([]);
+    expect(runners.listWarnings("parameters")[0]).toMatch(
+      /^process \d has another parameter learners than process \d\n/,
+    );
+  });
+
+  test.each<readonly [string, (self: number) => object]>([
+    ["paxos", (self) => (self === 1 ? { backOff: true } : {})],
+    ["raft", (self) => ({ log: { [self]: { term: 1, index: self } } })],
+    ["raft-log", (self) => ({ maxEntries: self })],
+  ])("of %s may differ in what is a default, or belongs to one process", async (name, find) => {
+    const runners = await elect(name, find);
+    expect([runners.leaders.length, runners.warnings]).toEqual([1, []]);
+  });
+
+  test("with which raft-log changes its voters allow different lists", async () => {
+    const parameters = { membership: "joint", voters: all };
+    const runners = await elect(
+      "raft-log",
+      () => parameters,
+      (self) => (self === 1 ? five : all),
+    );
+    expect([runners.leaders.length, runners.warnings]).toEqual([1, []]);
+  });
+});
+
+test.each([{ order: 3 }, { order: [null] }, { tickMs: "1" }, { members: 3 }, { parameters: null }, { floor: "1" }])(
+  "A text with %j is no letter",
+  (fields) => {
+    const letter = { runner: 1, protocol: "lease", from: 1, incarnation: 1, to: 2, toIncarnation: null };
+    expect(parseLetter(JSON.stringify(letter))).not.toBeNull();
+    expect(parseLetter(JSON.stringify({ ...letter, ...fields }))).toBeNull();
+  },
+);

@@ -61,7 +61,7 @@ describe("In QuickJS, without any global beyond the language,", () => {
         protocol: raft,
         cluster: { self, processes },
         send: (to, text) => runners[to - 1].receive(text),
-        storage: { async load() {}, async save() {} },
+        storage: { load: async () => null, async save() {} },
         onLeader: ({ leader, epoch }) => leader === self && reigns.push({ leader, epoch }),
         random: chances(self),
         clock,
