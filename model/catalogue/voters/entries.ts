@@ -93,7 +93,8 @@ export const mainEntries: readonly Entry[] = makeEntries([
     "partition beside newcomers",
     "the only voter is cut off before two newcomers without files have met it",
     { partitions: 1, bounds: { elections: 1, changes: 0 } },
-    { updated: [2, 3] },
+    // A newcomer is the first of the list, and so may found a cluster.
+    { old: [3], updated: [1, 2] },
   ],
   [
     "files of a trial run",

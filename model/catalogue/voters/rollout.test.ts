@@ -34,7 +34,11 @@ test.each([
     "founds a cluster with a majority of its list",
     "partition beside newcomers",
     "at most one leads",
-    ["voters/founding.ts", "awaited.every((process) => process === self || supporters.includes(process))", "true"],
+    [
+      "voters/founding.ts",
+      "awaited.every((process) => process === self || supporters.includes(process))",
+      "supporters.length > 0",
+    ],
   ],
   [
     "stands although it has met a rival",
