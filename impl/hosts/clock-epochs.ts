@@ -7,6 +7,7 @@
  * no epoch. No clock can take the last 127 million epochs below 2^31.
  */
 
+import type { Time } from "./clock.ts";
 import { HostError } from "./error.ts";
 import { epochAt } from "./first-epoch.ts";
 
@@ -22,10 +23,10 @@ export function findLeastEpoch(ms: number): number {
 }
 
 /** Returns a function that gives the least epoch now. It warns once if the clock counts as wrong. */
-export function watchClock(warn: (warning: HostError) => void): () => number {
+export function watchClock(time: Pick<Time, "wallMs">, warn: (warning: HostError) => void): () => number {
   let hasWarned = false;
   return () => {
-    const ms = Date.now();
+    const ms = time.wallMs();
     if (!isBelieved(ms) && !hasWarned) {
       hasWarned = true;
       warn(describeLateClock());

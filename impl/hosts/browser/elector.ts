@@ -99,7 +99,7 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
     this.#complain = this.#meter.count(complain);
     const { algorithm, tickMs, grace, onError, onWarning } = this.#options;
     // The register reads the clock in its transactions, where it cannot warn.
-    watchClock(onWarning)();
+    watchClock(browserTime, onWarning)();
     this.#lifecycle = new Lifecycle({
       self: me,
       meter: this.#meter,

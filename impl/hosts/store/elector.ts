@@ -83,7 +83,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const onError = this.#meter.count(this.#options.onError);
     this.#hasOwnLabel = options.label !== undefined && options.label !== null;
     const { firstEpoch } = this.#options;
-    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(onWarning) : () => firstEpoch;
+    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
     this.identity = identityOf(label, naming);
     this.#id = numberOf(this.identity);
     const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };

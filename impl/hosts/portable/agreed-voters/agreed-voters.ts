@@ -22,6 +22,7 @@ import type { Checked } from "../options.ts";
 import type { News } from "../pulse.ts";
 import type { Services } from "../services.ts";
 import type { MembershipTerms, Terms } from "../terms.ts";
+import { hostTime } from "../time.ts";
 import { describeFile, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
 import { describeOverride, explainRivals, explainVoters, nobodyMayLead } from "./reports.ts";
@@ -53,7 +54,7 @@ export class AgreedVoters implements Membership {
     this.#names = names;
     this.#parts = parts;
     // With `firstEpoch`, a wrong clock does no harm.
-    this.#findEpoch = watchClock(options.firstEpoch === undefined ? parts.warn : () => {});
+    this.#findEpoch = watchClock(hostTime, options.firstEpoch === undefined ? parts.warn : () => {});
     this.#booted = this.#configure({
       firstEpoch: options.firstEpoch ?? null,
       mayOverride: options.allowTwoLeadersOnRemoval === true,

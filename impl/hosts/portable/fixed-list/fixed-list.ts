@@ -18,6 +18,7 @@ import type { Membership, Parts, Start } from "../membership.ts";
 import type { Checked } from "../options.ts";
 import type { News } from "../pulse.ts";
 import type { MembershipTerms, Terms } from "../terms.ts";
+import { hostTime } from "../time.ts";
 import { Admission } from "./admission.ts";
 import { Revival } from "./revival.ts";
 
@@ -45,7 +46,7 @@ export class FixedList implements Membership {
     this.#revival = new Revival(checked.id);
     const { algorithm, firstEpoch } = checked.options;
     const { requirements, warn } = parts;
-    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock: watchClock(warn) });
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock: watchClock(hostTime, warn) });
   }
 
   get news(): Omit<News, "reigns"> {

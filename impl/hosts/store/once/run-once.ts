@@ -162,7 +162,7 @@ class OnceRunner<Value> {
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
     const runner = identityOf(label, nodeNaming);
     this.#call = { runner, slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
-    this.#readClock = watchClock(settings.onWarning);
+    this.#readClock = watchClock(hostTime, settings.onWarning);
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();

@@ -85,7 +85,7 @@ export class SpreadRunner {
       onRepeat: () => this.monitor.noteRepeat(),
     });
     const documents = new Documents(this.#records);
-    const findLeastEpoch = firstEpoch === undefined ? watchClock(onWarning) : () => firstEpoch;
+    const findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
     this.#assignments = new Assignments(this.#records, documents, findLeastEpoch);
     this.#reports = new Reports(
       this.#records,
