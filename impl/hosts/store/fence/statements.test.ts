@@ -1,5 +1,6 @@
 /** `test/stores/fence/own-commit.test.ts` sends such texts to real servers. */
-import { expect, test } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
 import { type Effect, findEffect } from "./statements.ts";
 
 type Table = Partial<Readonly<Record<Effect, readonly string[]>>>;
@@ -76,6 +77,51 @@ test.each(listCases(mysql))("In MySQL, %j has the effect %s", (text, effect) => 
   expect(findEffect(text, "mysql")).toBe(effect);
 });
 
-test.each(["postgres", "mysql"] as const)("In %s, a commit is found behind a value of megabytes", (dialect) => {
-  expect(findEffect(`select '${'\\"a;'.repeat(500_000)}'; commit`, dialect)).toBe("escape");
+/** Texts that are full of the signs which begin or end a quote, a comment or a statement. */
+const signs = ["'", '"', "`", "\\", ";", "$", "$a$", "--", "#", "/*", "*/", "/*!", "\n", " ", "e", "commit", "é"];
+const hostile = fc.array(fc.constantFrom(...signs), { maxLength: 30 }).map((parts) => parts.join(""));
+
+/** The ways in which a client writes a value or a name. */
+const quotings = {
+  postgres: [
+    (text: string) => `'${text.replaceAll("'", "''")}'`,
+    (text: string) => `E'${text.replaceAll(/['\\]/g, "\\$&")}'`,
+    (text: string) => `e'${text.replaceAll(/['\\]/g, "$&$&")}'`,
+    (text: string) => `"${text.replaceAll('"', '""')}"`,
+    (text: string) => `$value$${text}$value$`,
+  ],
+  mysql: [
+    (text: string) => `'${text.replaceAll(/['\\]/g, "\\$&")}'`,
+    (text: string) => `"${text.replaceAll(/["\\]/g, "$&$&")}"`,
+    (text: string) => `\`${text.replaceAll("`", "``")}\``,
+  ],
+};
+
+describe.each(["postgres", "mysql"] as const)("In %s", (dialect) => {
+  test("no value hides a commit, or looks like one", () => {
+    const value = fc.tuple(fc.constantFrom(...quotings[dialect]), hostile).map(([quote, text]) => quote(text));
+    fc.assert(
+      fc.property(fc.array(value, { minLength: 1, maxLength: 20 }), (values) => {
+        const select = `select ${values.join(", ")}`;
+        expect(findEffect(select, dialect)).toBe("none");
+        expect(findEffect(`${select}; commit`, dialect)).toBe("escape");
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  test("a commit is found in front of any text", () => {
+    fc.assert(
+      fc.property(hostile, (text) => void expect(findEffect(`commit; ${text}`, dialect)).toMatch(/^(commit|escape)$/)),
+      { numRuns: 500 },
+    );
+  });
+
+  test("a commit is found behind a value of megabytes", () => {
+    expect(findEffect(`select E'${'\\"a;'.repeat(5_000_000)}'; commit`, dialect)).toBe("escape");
+  });
+});
+
+test("autocommit is found at the end of a long set", () => {
+  expect(findEffect(`set ${"@a = 1, ".repeat(50)} autocommit = 1`, "mysql")).toBe("implicit");
 });
