@@ -82,6 +82,14 @@ describe("a first epoch", () => {
     expect([raise(1), raise(2)]).toEqual([{ epoch: 9, holder: null }, undefined]);
   });
 
+  test("does not let the log of zookeeper seem more recent", () => {
+    const { model } = registry["zookeeper"]!;
+    const cluster = { self: 1, processes: [1, 2, 3], parameters: model.parameters };
+    const stored = { acceptedEpoch: 3, currentEpoch: 2, zxid: { epoch: 2, counter: 7 } };
+    expect(raised(model, cluster, stored, 100)).toEqual({ ...stored, acceptedEpoch: 100 });
+    expect(raised(model, cluster, undefined, 100)).toMatchObject({ acceptedEpoch: 100, currentEpoch: 0 });
+  });
+
   test("changes nothing if the disk has a later one", () => {
     const { model } = registry["raft"]!;
     const cluster = { self: 1, processes: [1, 2, 3], parameters: model.parameters };
