@@ -17,11 +17,16 @@ const { createRunner: released } = await importEntry<typeof Runner>(release, "ho
 for (const [name, { model }] of Object.entries(registry)) {
   const { protocol } = model;
   const { lacks } = protocol.hostRequirements!({ self: 1, processes: all, parameters: model.parameters });
+  // The changelog has this step: a released runner of Omni-Paxos cannot catch up with a skip.
+  const besideNewOfRelease = name === "omni-paxos" ? { firstEpoch: 0 } : {};
 
   test(`${name} elects among runners of today and of version ${release}`, async () => {
     for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
       const runners = new Runners(protocol, startMs);
-      for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
+      for (const self of all) {
+        if (upgraded.includes(self)) await runners.start(self, all, besideNewOfRelease, today);
+        else await runners.start(self, all, {}, released);
+      }
       runners.pass(45);
       assert.equal(runners.leaders.length, 1, `upgraded: ${upgraded}`);
       const complaints = runners.warnings.filter(({ code }) => code !== "algorithm");

@@ -50,7 +50,7 @@ export interface Standing {
 }
 
 export class Skips {
-  /** The epoch to which this process has skipped; 0 if the others need not know any. */
+  /** The latest epoch in which this process, or one that it follows, has booted; 0 if the others need not know any. */
   own = 0;
   readonly #setup: Setup;
   readonly #hasRounds: boolean;
@@ -120,13 +120,17 @@ export class Skips {
     const least = hasChanged ? this.#findEpochAfterChange(stored) : (firstEpoch ?? Math.max(usual, this.#floor ?? 0));
     const durable = raised(algorithm, cluster, stored, Math.max(least, highest, this.#least));
     this.#isRestored = false;
-    if (this.#joinsNoEarlier || (this.#hasRounds && durable !== stored)) this.own = this.#findEpoch(durable) ?? 0;
+    // It may have skipped in an earlier boot.
+    if (this.#joinsNoEarlier || this.#hasRounds) this.own = this.#findEpoch(durable) ?? 0;
     return durable;
   }
 
   /** Another process has skipped to `theirs`. Returns whether this one must boot again. */
-  hear(theirs: number, { leader, epoch = theirs }: Leadership): boolean {
+  hear(theirs: number, { leader, epoch }: Leadership): boolean {
     const { self, processes } = this.#setup.cluster;
+    if (epoch === undefined) return false;
+    // A process that was down may meet only this one. Far behind, it would stand in vain, and keep this one from standing.
+    if (this.#hasRounds && epoch >= theirs) this.own = Math.max(this.own, theirs);
     if (!(this.#hasRounds || this.#joinsNoEarlier) || epoch >= theirs) return false;
     if (this.#joinsNoEarlier) {
       this.#least = Math.max(this.#least, theirs);

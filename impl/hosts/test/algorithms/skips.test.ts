@@ -189,6 +189,28 @@ test.each(Object.keys(hosts).flatMap((host) => ["lease", "record-lease"].map((na
   },
 );
 
+test.each(Object.keys(hosts))(
+  "%s with omni-paxos elects with a process that has missed a skip",
+  { tags: "long" },
+  async (host) => {
+    deployed = hosts[host]!("omni-paxos");
+    await startAll();
+    await deployed.stop(1);
+    await deployed.pass(600);
+    await deployed.stop(3);
+    deployed.disks.delete(3);
+    for (const self of [3, 2]) {
+      await deployed.start(self, all);
+      await deployed.pass(30);
+    }
+    await deployed.stop(3);
+    await deployed.pass(30);
+    await deployed.start(1, all);
+    await deployed.pass(30);
+    expect(deployed.leaders).toHaveLength(1);
+  },
+);
+
 describe("A runner", () => {
   test("takes no floor from a text that has waited in the network since before the stop of all", async () => {
     const runners = deployRunners("raft");
