@@ -47,6 +47,8 @@ export interface BootEntry<V extends Vocabulary = Vocabulary> {
   readonly durable?: V["Durable"];
   /** Whether the epochs in `durable` are later than on the disk: see `first-epoch.ts`. */
   readonly isRaised?: boolean;
+  /** With `isRaised`, the value on the disk; absent if there was none. */
+  readonly held?: V["Durable"];
   /** The number of this file among those of the incarnation, from 1. Absent if the host does not split logs. */
   readonly part?: number;
   /** From the second part on: where the previous part has ended. The process does not really boot. */
@@ -109,7 +111,8 @@ export function bootEntry(
   const { durable, held } = values;
   const about = { type: "boot", format: logFormat, ...names, process, processes, parameters, incarnation } as const;
   if (durable === undefined) return about;
-  return durable === held ? { ...about, durable } : { ...about, durable, isRaised: true };
+  if (durable === held) return { ...about, durable };
+  return { ...about, durable, isRaised: true, ...(held !== undefined && { held }) };
 }
 
 /** The state from which a log can continue; `null` while a write is in progress. */

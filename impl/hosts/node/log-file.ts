@@ -50,7 +50,7 @@ export class LogFile {
     const rotate = (): void => {
       const resumed = this.#part?.path === path ? resume() : null;
       if (resumed === null) return;
-      const { isRaised: _, ...about } = boot;
+      const { isRaised: _, held: __, ...about } = boot;
       this.write({ type: "end", isContinued: true, at: Date.now() });
       this.#closePart();
       this.begin({ ...about, durable: resumed.durable, part: part + 1, resumed, at: Date.now() }, resume);

@@ -45,6 +45,7 @@ const entrySchema: Schema<LogEntry> = v.variant("type", [
     incarnation: count,
     durable: v.exactOptional(v.unknown()),
     isRaised: v.exactOptional(v.boolean()),
+    held: v.exactOptional(v.unknown()),
     part: v.exactOptional(count),
     resumed: v.exactOptional(v.object({ state: v.unknown(), durable: v.unknown(), armed: v.array(name) })),
     isAfterGap: v.exactOptional(v.boolean()),

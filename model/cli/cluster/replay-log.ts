@@ -128,7 +128,9 @@ function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Devia
   if (boot.durable === undefined) return left.durable === undefined ? "restart" : "amnesia";
   // With another list of processes, the host keeps the disk and raises its epoch.
   if (boot.isRaised === true && listOf(journal) !== listOf(left.where.journal)) return "restart";
-  // The process started at a later epoch than the one on its disk. That cannot break a promise.
+  // It has skipped from the value that it wrote last, as after a stop of all.
+  if (boot.held !== undefined && isSame(boot.held, left.durable)) return "restart";
+  // It has skipped from another value, or from none.
   if (boot.isRaised === true) return left.durable === undefined ? "restart" : "amnesia";
   if (bootsFrom(journal, left, left.durable)) return "restart";
   if (left.unsure !== null && bootsFrom(journal, left, left.unsureDurable)) return "restart";

@@ -46,6 +46,15 @@ test("Raft's claim about logs is checked although no log was set at the start", 
   });
 });
 
+test("A skip from the stored value is no lost disk, so the claims are still checked", () => {
+  const stoller = registry["stoller"]!.model;
+  const texts = textsOf(stormy(1, stoller));
+  expect(texts.some((text) => text.includes('"isRaised":true,"held":'))).toBe(true);
+  expect(judgement(texts, stoller)).toMatchObject({
+    judgements: expect.arrayContaining([expect.objectContaining({ claim: "one leader per epoch", isKept: true })]),
+  });
+});
+
 /** Changes the entries of a log, and writes it with correct checksums. */
 function rewritten(text: string, change: (entries: readonly LogEntry[]) => readonly LogEntry[]): string {
   const writer = new LogWriter();
