@@ -26,7 +26,7 @@ const resolver = `
   };`;
 
 /** Builds the program of a pod. Its work needs two seconds to stop, and notes its beginning and its end in a file. */
-async function buildPod(outfile: string, port: number, probePort: number): Promise<void> {
+async function buildPod(outfile: string, port: number, probePort: number, mayForce: boolean): Promise<void> {
   const [, example = ""] = /```js\n(.*?)```/s.exec(recipe)!;
   const onLoopback = [
     [".web:7000", `.web:${port}`],
@@ -41,6 +41,7 @@ async function buildPod(outfile: string, port: number, probePort: number): Promi
     ${resolver}
     const id = process.env.NAME;
     const options = { id, dataDir: id, insecure: true };
+    options.allowTwoLeadersOnRemoval = ${mayForce} && process.env.REPLICAS === "1";
     ${patched(example, onLoopback, "the manual")}
     process.once("SIGTERM", () => elector.close());
     await elector.lead(async ({ epoch, signal }) => {
@@ -107,11 +108,16 @@ class Processes implements Kubelet {
  * Starts one pod, and runs the operations. No works may overlap, and the epochs must rise.
  *
  * @param share - the part of their time that the cache and the delay of the probe get. `rollout-order.test.ts` gives them all
+ * @param mayForce - whether a list of one may override the stopped pods
  */
-async function expectOneWorkAtATime(share: number, operate: (set: StatefulSet) => Promise<void>): Promise<void> {
+async function expectOneWorkAtATime(
+  share: number,
+  operate: (set: StatefulSet) => Promise<void>,
+  mayForce = false,
+): Promise<void> {
   const [port, probePort] = (await freePorts(2)) as [number, number];
   const kubelet = new Processes(share * cacheMs, probePort);
-  await buildPod(join(kubelet.directory, "pod.mjs"), port, probePort);
+  await buildPod(join(kubelet.directory, "pod.mjs"), port, probePort, mayForce);
   const set = new StatefulSet(kubelet, share * probeDelayMs);
   await set.apply(1, { listed: 1 });
   await operate(set);
@@ -129,21 +135,25 @@ test("1, 3, 5, 3, 4, 2 and 1 pods, in two steps each and behind a DNS cache", as
   });
 });
 
-// The manual of version 0.4.0 changed the pods and the list in one step.
+// The manual of version 0.4.0 changed the pods and the list in one step. From three pods to one, that loses the majority.
 test.each([1, 2])("1, 3, 5, 3 and 1 pods in %i steps, with each rollback and a replaced machine", async (steps) => {
-  await expectOneWorkAtATime(0, async (set) => {
-    const sizes = [1, 3, 5, 3, 1];
-    for (const [index, to] of sizes.slice(1).entries()) {
-      const from = sizes[index]!;
-      const roll = (listed: number, mostRestarts?: number): Promise<void> =>
-        set.apply(steps === 1 ? listed : Math.max(from, to), { listed }, mostRestarts);
-      for (let restarts = 0; restarts <= Math.max(from, to); restarts++) {
-        await roll(from);
-        await roll(to, restarts);
+  await expectOneWorkAtATime(
+    0,
+    async (set) => {
+      const sizes = [1, 3, 5, 3, 1];
+      for (const [index, to] of sizes.slice(1).entries()) {
+        const from = sizes[index]!;
+        const roll = (listed: number, mostRestarts?: number): Promise<void> =>
+          set.apply(steps === 1 ? listed : Math.max(from, to), { listed }, mostRestarts);
+        for (let restarts = 0; restarts <= Math.max(from, to); restarts++) {
+          await roll(from);
+          await roll(to, restarts);
+        }
+        await set.apply(to, { listed: to });
+        await set.delete(0, true);
+        await set.apply(to, { listed: to });
       }
-      await set.apply(to, { listed: to });
-      await set.delete(0, true);
-      await set.apply(to, { listed: to });
-    }
-  });
+    },
+    steps === 1,
+  );
 });
