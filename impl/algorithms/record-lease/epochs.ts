@@ -17,7 +17,8 @@ export const recordLeaseEpochs: Epochs<RecordLease> = {
     const over = "over" in message ? { over: shifted(message.over, shift) } : {};
     const record = "record" in message ? { record: shifted(message.record, shift) } : {};
     const epoch = "epoch" in message ? { epoch: shift(message.epoch) } : {};
-    const least = "leastEpoch" in message ? { leastEpoch: shift(message.leastEpoch) } : {};
+    const leastEpoch = "leastEpoch" in message ? message.leastEpoch : undefined;
+    const least = leastEpoch === undefined ? {} : { leastEpoch: shift(leastEpoch) };
     return { ...message, ...over, ...record, ...epoch, ...least } as RecordLeaseMessage;
   },
   durable: (durable, shift) => (durable === null ? null : shifted(durable, shift)),
