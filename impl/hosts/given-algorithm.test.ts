@@ -67,7 +67,7 @@ test("createElector runs its default without an algorithm, unless isMessage hint
 test.each<[string, unknown, RegExp]>([
   ["a model", leaseModel, /no function init\nGive a protocol, such as lease .*give model.protocol/],
   ["a module", leaseModule, /a whole module\nGive its export lease\./],
-  ["a name", "lease", /the text "lease"\nGive a protocol, such as lease/],
+  ["a name", "lease", /is a text\nGive a protocol, such as lease/],
   ["a protocol that is no lease", raft, /algorithm is raft, which has no timer lease/],
 ])("createTabElector refuses %s", (_, algorithm, text) => {
   const create = (): unknown => createTabElector({ name: "sync", algorithm } as never);
