@@ -31,6 +31,8 @@ export interface Skipping<V extends Vocabulary = Vocabulary> {
 /** The beginning of 2020, in milliseconds since 1970. */
 const beginMs = 1_577_836_800_000;
 
+export const msPerEpoch = 250;
+
 /**
  * The epoch for a time: four for each second since 2020.
  *
@@ -42,7 +44,7 @@ const beginMs = 1_577_836_800_000;
  * @param ms - in milliseconds since 1970
  */
 export function epochAt(ms: number): number {
-  return Math.max(0, Math.floor((ms - beginMs) / 250));
+  return Math.max(0, Math.floor((ms - beginMs) / msPerEpoch));
 }
 
 /**

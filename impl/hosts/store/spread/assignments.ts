@@ -1,25 +1,36 @@
 /** Reads and writes the assignment, and notices if the store has lost it. */
+import { watchClock } from "../../clock-epochs.ts";
+import { msPerEpoch } from "../../first-epoch.ts";
 import { HostError } from "../../portable/error.ts";
+import { hostTime } from "../../portable/time.ts";
+import type { Settings } from "../options.ts";
 import type { Document, Documents } from "./documents.ts";
 import { formatAssignment, parseAssignment } from "./formats.ts";
 import type { Records } from "./records.ts";
 import type { Basis } from "./reducer/round.ts";
 import { type Assignment, emptyAssignment } from "./reducer/vocabulary.ts";
 
+/** The steps of one move follow each other quickly, and should not wait. */
+const mostEpochsAhead = 4;
+
 export class Assignments {
   readonly #records: Records;
   readonly #documents: Documents;
   readonly #findLeastEpoch: () => number;
+  readonly #followsClock: boolean;
   #document: Document | undefined;
+  /** When this process has last written an assignment, by the clock that cannot be set. */
+  #writtenMs = Number.NEGATIVE_INFINITY;
   /** The highest epoch that was seen. */
   #highest = 0;
   /** The assignment that was read or written last. */
   last: Assignment = emptyAssignment;
 
-  constructor(records: Records, documents: Documents, findLeastEpoch: () => number) {
+  constructor(records: Records, documents: Documents, { firstEpoch, onWarning }: Settings) {
     this.#records = records;
     this.#documents = documents;
-    this.#findLeastEpoch = findLeastEpoch;
+    this.#followsClock = firstEpoch === undefined;
+    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
   }
 
   /** Returns `undefined` if the read has failed, and `lost`, once, if the assignment is gone or has gone back. */
@@ -40,9 +51,19 @@ export class Assignments {
     return "lost";
   }
 
+  /**
+   * Whether an assignment must wait for a later round. Work that keeps failing moves keys all the time. If the epochs
+   * rose faster than the clock, they would go back after the loss of the record.
+   */
+  isTooEarly({ epoch }: Assignment): boolean {
+    const isAhead = this.#followsClock && epoch > this.#findLeastEpoch() + mostEpochsAhead;
+    return isAhead && hostTime.steadyMs() - this.#writtenMs < msPerEpoch;
+  }
+
   /** Writes over the assignment that was read last, if that has the version `over`. Returns whether it has succeeded. */
   async write(assignment: Assignment, over: string | null): Promise<boolean> {
     const before = { ...this.#document!, version: over };
+    this.#writtenMs = hostTime.steadyMs();
     const document = await this.#documents.write(this.#records.root, formatAssignment(assignment), before);
     if (document !== undefined) this.#note(document, assignment);
     return document !== undefined;

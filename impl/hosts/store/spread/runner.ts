@@ -1,6 +1,5 @@
 /** Runs the reducers of one process of `spread`, and passes the effects of each to the others and to the store. */
 import { Clock } from "../../clock.ts";
-import { watchClock } from "../../clock-epochs.ts";
 import type { ReignWithEpoch } from "../../participant.ts";
 import { hostTime } from "../../portable/time.ts";
 import type { Settings } from "../options.ts";
@@ -85,8 +84,7 @@ export class SpreadRunner {
       onRepeat: () => this.monitor.noteRepeat(),
     });
     const documents = new Documents(this.#records);
-    const findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
-    this.#assignments = new Assignments(this.#records, documents, findLeastEpoch);
+    this.#assignments = new Assignments(this.#records, documents, settings);
     this.#reports = new Reports(
       this.#records,
       documents,
@@ -277,6 +275,7 @@ export class SpreadRunner {
       case "gather":
         return { type: "reports", reports: await this.#reports.gather(request.members) };
       case "write": {
+        if (this.#assignments.isTooEarly(request.assignment)) return { type: "end", hasFailed: false };
         const isWritten = await this.#assignments.write(request.assignment, request.over);
         this.#isRoundWanted ||= isWritten;
         return { type: "end", hasFailed: !isWritten };

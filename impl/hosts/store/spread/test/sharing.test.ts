@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { createHash } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import { epochAt } from "../../../first-epoch.ts";
 import { joinMetrics, type SpreadOptions, spread } from "../../index.ts";
 import { deliverSoon, Fleet, listKeys, sleep, tickMs, whenAborted } from "./fleet.ts";
 import { Shelf } from "./shelf.ts";
@@ -140,6 +141,15 @@ describe("Work", () => {
     expect(fleet.starts.slice(before).map(({ key }) => key)).toEqual(["key-7", "key-7", "key-7"]);
     expect(fleet.peers[0]!.errors.join()).toMatch(/poison.*owned the key "key-7" for 6300 ms: the work has failed/s);
     expect(fleet.peers.map(({ shards }) => shards.isHealthy)).toEqual([true, true, true]);
+  });
+
+  story("that throws for many keys keeps the epochs within two seconds of the clock", async (fleet) => {
+    const fail = (key: string): Promise<void> => sleep(15 * Number(key.slice(4))).then(() => Promise.reject(key));
+    await fleet.join(5, { keys }, fail);
+    await fleet.pass(20_000 / tickMs);
+    const leads = fleet.starts.map(({ reign, atMs }) => reign.epoch - epochAt(Date.now() - performance.now() + atMs));
+    expect(fleet.starts.length).toBeGreaterThan(5 * keys.length);
+    expect(Math.max(...leads)).toBeLessThanOrEqual(8);
   });
 
   story("that throws in one process runs in the others, and returns when that is repaired", async (fleet) => {
