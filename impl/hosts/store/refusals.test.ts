@@ -21,6 +21,11 @@ test.each([undefined, {}, { namespace: undefined }, { namespace: "" }])("Kuberne
   expect(() => kubernetes(api, options as never)).toThrow(expect.objectContaining({ code: "option", message }));
 });
 
+test("readLastRun with a misspelt option of its job", async () => {
+  const job = { store: leases, name: "fees", cron: "0 3 * * *", timezone: "Asia/Tokyo" };
+  await expect(readLastRun(job)).rejects.toThrow("readLastRun: there is no option timezone\nDid you mean timeZone?");
+});
+
 test.each([
   ["Kubernetes", leases, "Send Invoices", /takes no Lease with the name "Send Invoices/],
   ["MongoDB", mongodb({ command: ask }), "x".repeat(2_001), /shorter name/],

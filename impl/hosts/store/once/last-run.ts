@@ -4,9 +4,15 @@ import { labelOf } from "../identity.ts";
 import { nodeNaming } from "../node-naming.ts";
 import { checkedOptions } from "../options.ts";
 import { Questions } from "../questions.ts";
+import { scheduleKinds } from "../schedule/options.ts";
 import { describeForeignRecord } from "../store.ts";
 import { identifySchedule, locateJob, nobody, parseJob } from "./job-record.ts";
-import type { RunOnceFields } from "./once-options.ts";
+import { onceKinds, type RunOnceFields } from "./once-options.ts";
+
+interface JobName extends Pick<RunOnceFields, "store" | "name"> {
+  readonly cron?: string;
+  readonly timeZone?: string;
+}
 
 /** The latest run of a job. */
 export interface LastRun {
@@ -56,10 +62,10 @@ export function readLastRun(
 /** Without `cron`, the answer is `null` until the job has run. */
 export function readLastRun(options: Pick<RunOnceFields, "store" | "name">): Promise<LastRun | null>;
 export async function readLastRun(options: Pick<RunOnceFields, "store" | "name">): Promise<LastRun | NewJob | null> {
-  // A program may pass the options of its job.
-  const given = { store: options?.store, name: options?.name };
-  const known = readOptions(given, { store: "object", name: "string" }, describeCaller("readLastRun"));
-  const { store, name, tickMs, onWarning } = checkedOptions(known, "readLastRun", nodeNaming, locateJob);
+  // A program may pass all options of its job.
+  const given = readOptions<JobName>(options, { ...onceKinds, ...scheduleKinds }, describeCaller("readLastRun"));
+  const place = { store: given.store, name: given.name };
+  const { store, name, tickMs, onWarning } = checkedOptions(place, "readLastRun", nodeNaming, locateJob);
   let failure: unknown;
   const onError = (error: unknown): void => {
     failure = error;
@@ -71,8 +77,8 @@ export async function readLastRun(options: Pick<RunOnceFields, "store" | "name">
   const job = parseJob(stored);
   if (job === undefined) throw describeForeignRecord(locateJob(name));
   const { slot, status, epoch, runner, announced, attempts } = job;
-  const { cron, timeZone } = Object(options);
-  const id = typeof cron === "string" ? identifySchedule(cron, timeZone ?? "UTC") : null;
+  const { cron, timeZone = "UTC" } = given;
+  const id = cron === undefined ? null : identifySchedule(cron, timeZone);
   const chosen = announced.find(({ schedule }) => schedule === id) ?? announced[0];
   const next = chosen && new Date(chosen.next);
   const ofSchedule = { ...(next && { next }), ...(attempts && { attempt: attempts.count }) };

@@ -137,7 +137,7 @@ export const jobKinds = {
   onWarning: "function",
 } as const;
 
-const kinds = {
+export const onceKinds = {
   ...jobKinds,
   at: "unknown",
   everyMs: "number",
@@ -198,7 +198,7 @@ export function checkJobOptions(
 
 /** @throws HostError `option` */
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
-  const options = readOptions<RunOnceFields>(given, kinds, describeCaller("runOnce"));
+  const options = readOptions<RunOnceFields>(given, onceKinds, describeCaller("runOnce"));
   const { at, everyMs, takeOver = false, toleranceMs, repair = false, ...common } = options;
   const checked = checkJobOptions(common, work, "runOnce");
   if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {

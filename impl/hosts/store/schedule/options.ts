@@ -71,7 +71,7 @@ export type ScheduleSettings = JobSettings & {
   readonly allowSplitSlots: boolean;
 };
 
-const kinds = {
+export const scheduleKinds = {
   ...jobKinds,
   cron: "string",
   timeZone: "string",
@@ -93,7 +93,7 @@ export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedu
       "there is no option takeOver\nWrite retries: 3, for example. It repeats a slot whose work has failed, or whose process has died.",
     );
   }
-  const options = readOptions(job, kinds, describeCaller(of));
+  const options = readOptions(job, scheduleKinds, describeCaller(of));
   const {
     cron,
     timeZone = "UTC",
