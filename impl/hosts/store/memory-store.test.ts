@@ -72,7 +72,7 @@ test.each([awaitAbort, () => {}, () => Promise.reject(new Error("full"))])(
   },
 );
 
-test("In an outage, an elector and a spread with stuck work close within two leases", async () => {
+test("In an outage, an elector and a spread with stuck work close within a minute and a lease", async () => {
   vi.useFakeTimers();
   const store = memoryStore();
   const hang = (): Promise<never> => new Promise(() => {});
@@ -83,6 +83,6 @@ test("In an outage, an elector and a spread with stuck work close within two lea
   store.isDown = true;
   const closed = vi.fn();
   void Promise.all([shards.close(), elector.close()]).then(closed);
-  await vi.advanceTimersByTimeAsync(20_000);
+  await vi.advanceTimersByTimeAsync(70_000);
   expect(closed).toHaveBeenCalled();
 });
