@@ -21,7 +21,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   tickMs: "number",
   name: "string",
   locks: "boolean",
-  insecure: "risk",
+  insecure: "boolean",
   log: "function",
   store: "object",
 };

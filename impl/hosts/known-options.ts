@@ -4,10 +4,9 @@
  */
 import { findMeant } from "../../spec/spelling.ts";
 import { HostError } from "./error.ts";
-import { type WarningOptions, warn } from "./warnings.ts";
 
 /** The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. */
-export type Kind = "string" | "number" | "boolean" | "risk" | "function" | "object" | "unknown";
+export type Kind = "string" | "number" | "boolean" | "function" | "object" | "unknown";
 
 /** The function whose options are read. */
 export interface Caller {
@@ -18,11 +17,6 @@ export interface Caller {
 
 /** A longer text is no mistyped number or boolean, and may be a secret in the wrong place. */
 const mostShown = 12;
-
-/** Warns that a function ignores something. */
-export function warnOfIgnored(name: string, { onWarning }: WarningOptions, what: string): void {
-  warn(onWarning, new HostError("option", `${name} ignores ${what}`));
-}
 
 /**
  * Returns the options, each converted to its type. An option that is `undefined` or `null` is left out, except that
@@ -73,7 +67,7 @@ export function describeUnknown(what: "option" | "event", name: string, known: r
 
 /** A value as the given type; `undefined` if it has no such meaning. */
 function convert(value: unknown, kind: Kind): unknown {
-  if (kind === "boolean" || kind === "risk") return toBoolean(value);
+  if (kind === "boolean") return toBoolean(value);
   if (value === null) return undefined;
   if (kind === "unknown" || typeof value === kind) return value;
   if (kind === "object" && typeof value === "function") return value;
@@ -93,7 +87,7 @@ function toBoolean(value: unknown): boolean | undefined {
 }
 
 function describeWrongValue(name: string, value: unknown, kind: Kind): string {
-  if (kind === "boolean" || kind === "risk") return `${name} is ${show(value)}\nGive true or false.`;
+  if (kind === "boolean") return `${name} is ${show(value)}\nGive true or false.`;
   if (kind === "number") return `${name} is ${show(value)}\nGive a number.`;
   // A text in place of an object is often a secret: a URL with a password, a key or a token.
   const shown = typeof value === "string" ? "a text" : show(value);

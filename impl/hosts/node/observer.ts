@@ -33,7 +33,7 @@ const kinds: Readonly<Record<keyof ObserverOptions, Kind>> = {
   processes: "object",
   cluster: "string",
   credentials: "object",
-  insecure: "risk",
+  insecure: "boolean",
   onError: "function",
   onWarning: "function",
 };

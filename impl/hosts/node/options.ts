@@ -91,7 +91,7 @@ export const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
   dataDir: "string",
   listen: "string",
   credentials: "object",
-  insecure: "risk",
+  insecure: "boolean",
   logDir: "string",
   logBytesMost: "number",
 };

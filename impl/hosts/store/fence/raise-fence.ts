@@ -43,9 +43,9 @@ export interface FenceOptions {
 const kinds: Readonly<Record<keyof FenceOptions, Kind>> = {
   table: "string",
   create: "boolean",
-  readOnlyPool: "risk",
-  allowLateWritesOnOtherNodes: "risk",
-  allowCommitsInProcedures: "risk",
+  readOnlyPool: "boolean",
+  allowLateWritesOnOtherNodes: "boolean",
+  allowCommitsInProcedures: "boolean",
 };
 
 /** How long to wait for a transaction that this user may not end, in milliseconds: about one default lease. */

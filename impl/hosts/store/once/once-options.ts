@@ -1,6 +1,6 @@
 /** The options of `runOnce`. */
 import { findGraceMistake } from "../../grace.ts";
-import { readOptions } from "../../known-options.ts";
+import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
 import { nodeNaming } from "../node-naming.ts";
@@ -129,7 +129,7 @@ export const jobKinds = {
   name: "string",
   maxRunMs: "number",
   graceMs: "number",
-  allowTwoRunsOnDataLoss: "risk",
+  allowTwoRunsOnDataLoss: "boolean",
   tickMs: "number",
   leaseMs: "number",
   signal: "object",
@@ -137,14 +137,14 @@ export const jobKinds = {
   onWarning: "function",
 } as const;
 
-export const onceKinds = {
+export const onceKinds: Readonly<Record<string, Kind>> = {
   ...jobKinds,
   at: "unknown",
   everyMs: "number",
-  takeOver: "risk",
+  takeOver: "boolean",
   toleranceMs: "number",
-  repair: "risk",
-} as const;
+  repair: "boolean",
+};
 
 /** The shared options with their defaults. */
 export type JobSettings = ReturnType<typeof checkedOptions> & {

@@ -1,5 +1,5 @@
 /** The options of `runOnSchedule` and `runDue`. */
-import { readOptions } from "../../known-options.ts";
+import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { checkJobOptions, type JobSettings, jobKinds, type RunOnceFields } from "../once/once-options.ts";
 import { describeBothDays, findAmbiguity } from "./ambiguity.ts";
@@ -71,15 +71,15 @@ export type ScheduleSettings = JobSettings & {
   readonly allowSplitSlots: boolean;
 };
 
-export const scheduleKinds = {
+export const scheduleKinds: Readonly<Record<string, Kind>> = {
   ...jobKinds,
   cron: "string",
   timeZone: "string",
   catchUp: "unknown",
   retries: "number",
   retryDelayMs: "number",
-  allowSplitSlots: "risk",
-} as const;
+  allowSplitSlots: "boolean",
+};
 
 const mostDelayMs = 30 * 86_400_000;
 

@@ -66,7 +66,7 @@ export const tableKinds = {
   table: "string",
   create: "boolean",
   timeoutMs: "number",
-  allowTwoLeadersOnDisconnect: "risk",
+  allowTwoLeadersOnDisconnect: "boolean",
 } as const;
 
 /** The statement that creates the table, in case your program has no permission to do so. */
