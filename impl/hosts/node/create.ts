@@ -1,5 +1,6 @@
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { chooseGrace } from "../grace.ts";
 import { readOptions } from "../known-options.ts";
 import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
@@ -80,7 +81,8 @@ export async function createElector(unread: DefaultElectorOptions | NamedElector
     mayLoadAgain: true,
     createLog: (report) => (logDir === undefined ? null : new LogFile(logDir, checked.id, report, logBytesMost)),
   });
-  await waitForUnlock(dataDir, checked.id, checked.names.of(checked.id), errorsOf(checked.options, checked.names).warn);
+  const { warn } = errorsOf(checked.options, checked.names);
+  await waitForUnlock(dataDir, checked.id, checked.names.of(checked.id), chooseGrace(given.graceMs).handoverMs, warn);
   await elector.begin();
   return elector;
 }

@@ -179,7 +179,7 @@ describe("an elector is refused", () => {
   test.each(["raft", "raft-production"])("but not if the directory is from a related algorithm: %s", async (name) => {
     const processes = await addresses(1);
     const dataDir = scratch();
-    const own = { id: 1, processes, dataDir, tickMs: 20 };
+    const own = { id: 1, processes, dataDir, tickMs: 20, firstEpoch: 0 };
     const other = { ...own, ...raft } as unknown as ElectorOptions<never>;
     const [first, second] = name === "raft" ? [other, own] : [own, other];
     const before = await createElector(first as typeof own);

@@ -19,7 +19,7 @@ async function startOld(): Promise<Machine> {
   const [web, freeAddress] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`) as [string, string];
   const warnings: string[] = [];
   const start = async (more: object = {}): Promise<Elector> => {
-    const options = { id: "web", processes: { web }, dataDir, tickMs: 20, ...more };
+    const options = { id: "web", processes: { web }, dataDir, tickMs: 20, firstEpoch: 0, ...more };
     const elector = await createElector({ ...options, onWarning: ({ code }) => warnings.push(code) });
     onTestFinished(() => elector.close());
     return elector;
@@ -39,14 +39,16 @@ describe.runIf(process.platform === "linux" || process.platform === "win32")("Th
     expect(warnings).toEqual(["locked"]);
   });
 
-  test("throws after ten seconds if the old one stays", { tags: ["long", "gate"] }, async () => {
+  test("throws after graceMs and ten seconds if the old one stays", { tags: ["long", "gate"] }, async () => {
     const { old, freeAddress, start } = await startOld();
     const sinceMs = performance.now();
-    expect(await Promise.allSettled([start(), start({ listen: freeAddress })])).toMatchObject([
+    expect(
+      await Promise.allSettled([start({ graceMs: 2_000 }), start({ graceMs: 0, listen: freeAddress })]),
+    ).toMatchObject([
       { reason: { code: "listen" } },
       { reason: { code: "locked", message: expect.stringMatching(/another program uses it for process/) } },
     ]);
-    expect(performance.now() - sinceMs).toBeGreaterThanOrEqual(10_000);
+    expect(performance.now() - sinceMs).toBeGreaterThanOrEqual(12_000);
     expect(await old.whenLeader()).not.toBeNull();
   });
 

@@ -14,25 +14,28 @@ import { HostError } from "../portable/error.ts";
 
 const places: Partial<Record<NodeJS.Platform, string>> = { linux: "\0", win32: "\\\\.\\pipe\\" };
 
-/** How long a program waits for the one that it replaces, and how often it looks. */
-const mostWaitMs = 10_000;
+/** How long a program waits for the one that it replaces, beyond the time for its work; and how often it looks. */
+const spareMs = 10_000;
 const lookMs = 50;
 
 /**
- * Waits while another program has the lock, for up to 10 seconds. Tools such as `pm2 reload` start the new program
+ * Waits while another program has the lock, for a limited time. Tools such as `pm2 reload` start the new program
  * first, and stop the old one a moment later. A program releases its port before its lock.
  *
  * @param label - the name of the process in the warning
+ * @param graceMs - how long the old program may wait for its work
  */
 export async function waitForUnlock(
   directory: string,
   id: ProcessId,
   label: string,
+  graceMs: number,
   warn: (warning: HostError) => void,
 ): Promise<void> {
   // Nobody has locked a missing directory. The storage reports any other problem.
   const name = await findName(directory, id).catch(() => null);
   if (name === null || !(await isHeld(name))) return;
+  const mostWaitMs = graceMs + spareMs;
   const what = `another program uses ${directory} for process ${label}. This one waits up to ${mostWaitMs / 1_000} seconds for it to end`;
   const remedy = "That is normal during a reload. Otherwise stop the other program, or give each its own id.";
   warn(new HostError("locked", `${what}\n${remedy}`));

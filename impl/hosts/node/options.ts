@@ -24,7 +24,7 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
    * The directory for the votes of this process. Give each process a directory of its own.
    *
    * @remarks
-   * On Linux and Windows a lock keeps a second program out: `createElector` waits up to 10 seconds for the first, and
+   * On Linux and Windows a lock keeps a second program out: `createElector` waits for the first to close, and
    * then throws. The system releases the lock when a program ends. On other systems, and between containers, the other
    * processes refuse the second program as soon as it connects. If a write takes more than 10 seconds, `onError` gets
    * an error, and the process takes no part until it has ended.
