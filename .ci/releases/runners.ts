@@ -17,16 +17,11 @@ const { createRunner: released } = await importEntry<typeof Runner>(release, "ho
 for (const [name, { model }] of Object.entries(registry)) {
   const { protocol } = model;
   const { lacks } = protocol.hostRequirements!({ self: 1, processes: all, parameters: model.parameters });
-  // The changelog has this step: a released runner of Omni-Paxos cannot catch up with a skip.
-  const besideNewOfRelease = name === "omni-paxos" ? { firstEpoch: 0 } : {};
 
   test(`${name} elects among runners of today and of version ${release}`, async () => {
     for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
       const runners = new Runners(protocol, startMs);
-      for (const self of all) {
-        if (upgraded.includes(self)) await runners.start(self, all, besideNewOfRelease, today);
-        else await runners.start(self, all, {}, released);
-      }
+      for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
       runners.pass(45);
       assert.equal(runners.leaders.length, 1, `upgraded: ${upgraded}`);
       const complaints = runners.warnings.filter(({ code }) => code !== "algorithm");
@@ -60,6 +55,20 @@ for (const [name, { model }] of Object.entries(registry)) {
         runners.pass(60);
         assert.equal(runners.leaders.length, 1);
       }
+    }
+  });
+
+  test(`Runners of ${name} with an empty storage replace those of version ${release} one by one`, async () => {
+    const runners = new Runners(protocol, startMs);
+    for (const self of all) await runners.start(self, all, {}, released);
+    runners.pass(30);
+    for (const self of [...all].sort()) {
+      await runners.stop(self);
+      runners.disks.delete(self);
+      await runners.start(self, all, {}, today);
+      runners.pass(60);
+      assert.equal(runners.leaders.length, 1, `replaced: ${self}`);
+      assert.equal(runners.findLeaderOf(self), runners.leaders[0], `replaced: ${self}`);
     }
   });
 }

@@ -4,24 +4,27 @@
  * A stored state does not show that it comes from a backup. But all processes stop for such a restore. So after each stop
  * of all, they skip to the epoch of the clock. To skip at every start would let a follower depose its leader.
  *
- * Each program has a *floor*: the clock's epoch at its start, or the lowest floor of a program that it has met. So a
- * floor is never older than the last moment at which no process ran.
+ * A program's *floor* is the epoch of the first election that it has seen, or the lowest floor of a program that it has
+ * met. After a stop of all, nobody has one. So each voter of the first election has skipped by its own clock, and one
+ * right clock among them is enough.
  *
  * | the process | boots in at least |
  * |---|---|
  * | has stored nothing, or has another list | the clock's epoch. It may have forgotten a vote in any earlier one |
- * | has stored an epoch below its floor | its floor, after it has asked the others for a lower one |
- * | was given `firstEpoch` | that epoch, and neither of the above |
+ * | has a floor | that floor |
+ * | has asked the others for a floor in vain | the clock's epoch at its start |
+ * | was given `firstEpoch` | that epoch, and none of the above |
  *
- * Invariant: no process runs in an epoch below the clock's at the last stop of all. Epochs advance more slowly than the
- * clock, so that is above each epoch from before the stop, whatever is stored.
+ * Invariant: no leader has an epoch below the clock's at the last stop of all. Epochs advance more slowly than the clock,
+ * so that is above each epoch from before the stop, whatever is stored.
  *
- * Example: three processes start with the floor 1000, and elect in epoch 1001. Process 3 restarts when the clock gives
- * 5000. Process 1 tells it the floor 1000, so it skips nothing. Later all restart at 9000. Nobody knows a lower floor, and
- * the next leader has epoch 9001.
+ * Example: three processes start when the clock gives 1000, and elect in epoch 1001. Process 3 restarts at 5000. Process 1
+ * tells it the floor 1001, so it skips nothing. Later all restart at 9000. Nobody has a floor, and the next leader has
+ * epoch 9001.
  *
- * A process that skips later than the others is ahead of their leader. With Omni-Paxos and ZooKeeper, it then neither
- * follows nor deposes that leader. So it tells the others its epoch, and such a leader boots again.
+ * A process that skips later than the others is ahead of their leader. With Omni-Paxos, ZooKeeper and Stoller's algorithm,
+ * it does not depose that leader. So it tells the others its epoch, and such a leader boots again. A runner of 0.6.0 would
+ * not. The first two algorithms would not follow it either, so with an empty storage they ask, and skip nothing beside one.
  */
 import type { Leadership } from "../../spec/protocol.ts";
 import { isQuorum } from "../../spec/quorum.ts";
@@ -39,11 +42,13 @@ interface Setup {
   readonly firstEpoch: number | undefined;
   /** The epoch of the clock; 0 if it does not show the date. */
   readClock(): number;
+  /** Whether a process that shows no floor at all also ignores the skips of others. */
+  readonly mayBeIgnored: boolean;
 }
 
 /** What a process says about itself when it meets another. */
 export interface Standing {
-  /** `null` if neither it nor a program that it has met has a clock. Absent if it does not skip after a stop of all. */
+  /** `null` if it has none, and 0 if it does not skip after a stop of all. Absent in 0.6.0. */
   readonly floor?: number | null;
   /** The latest epoch that it knows. */
   readonly epoch?: number | null;
@@ -57,7 +62,15 @@ export class Skips {
   readonly #joinsNoEarlier: boolean;
   /** The processes whose floor is known, including this one. */
   readonly #met: Set<ProcessId>;
+  /** Whether a skip at the first boot could leave this process without a leader. */
+  readonly #risksIsolation: boolean;
+  /** The epoch of the clock at the start; 0 if it does not count. */
+  readonly #start: number;
   #floor: number | null;
+  /** The leader that the last boot has found in its storage. */
+  #stored: Leadership = { leader: null };
+  /** Whether it has met a process that would leave it without a leader after a skip. */
+  #isIgnored = false;
   /** The epoch to which another process has skipped, if this one has to follow. */
   #least = 0;
   /** Whether another process has shown that the stored state is not the last that this one wrote. */
@@ -74,11 +87,14 @@ export class Skips {
     // `epochs` alone allows only a shift of all processes by the same distance.
     const maySkip = traits.epochs !== undefined || algorithm.hostEpochs !== undefined;
     const isOfUse = !lacks.includes("rising epochs") && !lacks.includes("restart of all");
-    this.#floor = firstEpoch === undefined && maySkip && isOfUse ? setup.readClock() || null : 0;
+    const followsClock = firstEpoch === undefined && maySkip && isOfUse;
+    this.#start = followsClock ? setup.readClock() : 0;
+    this.#floor = followsClock ? null : 0;
+    this.#risksIsolation = setup.mayBeIgnored && (this.#hasRounds || this.#joinsNoEarlier) && this.#start > 0;
   }
 
   get terms(): Pick<Standing, "floor"> {
-    return this.#floor === 0 ? {} : { floor: this.#floor };
+    return { floor: this.#floor };
   }
 
   /** The processes whose floor is not known. */
@@ -91,20 +107,31 @@ export class Skips {
    *
    * @param stored - the durable value of this process; it matters only before a boot
    */
-  meet(other: ProcessId, { floor = 0, epoch }: Standing, stored: unknown): void {
+  meet(other: ProcessId, { floor, epoch }: Standing, stored: unknown): void {
     const { cluster, requirements } = this.#setup;
     this.#met.add(other);
-    if (floor !== null) this.#floor = Math.min(this.#floor ?? floor, floor);
+    if (floor !== null) this.#lowerFloor(floor ?? 0);
+    if (floor === undefined && this.#risksIsolation) this.#isIgnored = true;
     // The first process of a lease stores each epoch before any other learns of it. Only its storage counts.
     const keepsAll = requirements.needs.includes("first process") && cluster.self === cluster.processes[0];
-    if (keepsAll && stored !== undefined && (epoch ?? 0) > (this.#findEpoch(stored) ?? 0)) this.#isRestored = true;
+    if (!keepsAll || stored === undefined) return;
+    if ((epoch ?? 0) > (this.#findLeadership(stored).epoch ?? 0)) this.#isRestored = true;
   }
 
-  /** Whether a boot would skip to the floor, and more answers could prevent that. After a majority, they seldom do. */
+  /** The algorithm says who leads. A leader from the storage may be from before a stop of all. */
+  noteLeader({ leader, epoch }: Leadership): void {
+    if (leader === null || epoch === undefined) return;
+    // Such an algorithm lets a process elect itself, whatever its clock shows.
+    if (this.#setup.requirements.needs.includes("answers in time") && !this.#hasMetMajority) return;
+    if (leader !== this.#stored.leader || epoch !== this.#stored.epoch) this.#lowerFloor(epoch);
+  }
+
+  /** Whether a boot would skip, and more answers could prevent that. For the floor, they seldom do after a majority. */
   mustAsk(stored: unknown): boolean {
     const { algorithm, cluster } = this.#setup;
-    if (stored === undefined || isQuorum(cluster.processes, [...this.#met])) return false;
-    return raised(algorithm, cluster, stored, this.#floor ?? 0) !== stored;
+    if (stored === undefined) return this.#risksIsolation && !this.#isIgnored && this.unmet.length > 0;
+    if (this.#hasMetMajority) return false;
+    return raised(algorithm, cluster, stored, this.#floor ?? this.#start) !== stored;
   }
 
   /**
@@ -115,13 +142,14 @@ export class Skips {
    * @throws HostError `option` if the list has changed, and `firstEpoch` is not even above the stored epoch
    */
   boot(stored: unknown, hasChanged: boolean, highest: number): unknown {
-    const { algorithm, cluster, firstEpoch, readClock } = this.#setup;
-    const usual = stored === undefined || this.#isRestored ? readClock() : 0;
-    const least = hasChanged ? this.#findEpochAfterChange(stored) : (firstEpoch ?? Math.max(usual, this.#floor ?? 0));
+    const { algorithm, cluster, requirements, firstEpoch } = this.#setup;
+    const least = hasChanged ? this.#findEpochAfterChange(stored) : (firstEpoch ?? this.#findUsualEpoch(stored));
     const durable = raised(algorithm, cluster, stored, Math.max(least, highest, this.#least));
     this.#isRestored = false;
+    this.#stored = this.#findLeadership(durable);
     // It may have skipped in an earlier boot.
-    if (this.#joinsNoEarlier || this.#hasRounds) this.own = this.#findEpoch(durable) ?? 0;
+    if (this.#joinsNoEarlier || this.#hasRounds) this.own = this.#stored.epoch ?? 0;
+    else if (requirements.needs.includes("highest epoch")) this.own = least;
     return durable;
   }
 
@@ -143,16 +171,30 @@ export class Skips {
     return isBehind || leader === self;
   }
 
-  /** The epoch in which a process would boot from this value, if its algorithm shows one. */
-  #findEpoch(durable: unknown): number | undefined {
+  get #hasMetMajority(): boolean {
+    return isQuorum(this.#setup.cluster.processes, [...this.#met]);
+  }
+
+  #lowerFloor(epoch: number): void {
+    this.#floor = Math.min(this.#floor ?? epoch, epoch);
+  }
+
+  /** The leader and the epoch with which a process would boot from this value. */
+  #findLeadership(durable: unknown): Leadership {
     const { algorithm, cluster } = this.#setup;
-    return algorithm.protocol.leadership(cluster, algorithm.protocol.init(cluster, durable)).epoch;
+    return algorithm.protocol.leadership(cluster, algorithm.protocol.init(cluster, durable));
+  }
+
+  #findUsualEpoch(stored: unknown): number {
+    const mayHaveForgotten = stored === undefined || this.#isRestored;
+    const byClock = mayHaveForgotten && !this.#isIgnored ? this.#setup.readClock() : 0;
+    return Math.max(byClock, this.#floor ?? this.#start);
   }
 
   /** Only the clock or the user knows how far the processes of the old list have come. */
   #findEpochAfterChange(durable: unknown): number {
     const { algorithm, firstEpoch, readClock } = this.#setup;
-    const stored = algorithm.epochs?.durable === undefined ? undefined : this.#findEpoch(durable);
+    const stored = algorithm.epochs?.durable === undefined ? undefined : this.#findLeadership(durable).epoch;
     if (stored === undefined) return firstEpoch ?? readClock();
     if (firstEpoch === undefined) return Math.max(readClock(), stored + 1);
     if (firstEpoch > stored) return firstEpoch;

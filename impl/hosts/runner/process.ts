@@ -1,7 +1,7 @@
 /** Connects the runner of all hosts to the storage, the network and the clock of a user. */
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
-import { findLeastEpoch } from "../clock-epochs.ts";
+import { watchClock } from "../clock-epochs.ts";
 import { HostError, markFatal } from "../error.ts";
 import { Premises } from "../premises.ts";
 import { drawnTicks, Runner } from "../runner.ts";
@@ -104,10 +104,10 @@ export class RunningProcess {
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
     this.#reincarnate(stored?.incarnation ?? 0);
-    const { protocol, epochs, hostEpochs, cluster, requirements, firstEpoch, clock } = this.#settings;
-    const readClock = (): number => findLeastEpoch(clock.now());
+    const { protocol, epochs, hostEpochs, cluster, requirements, firstEpoch, clock, onWarning } = this.#settings;
+    const readClock = watchClock({ wallMs: () => clock.now() }, (warning) => warn(onWarning, warning));
     const algorithm = { protocol, epochs, hostEpochs };
-    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock });
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock, mayBeIgnored: true });
     this.#premises.hear(stored?.highestEpoch ?? 0);
     this.#startOrWait();
   }
@@ -295,6 +295,7 @@ export class RunningProcess {
   async #tell(leadership: Leadership): Promise<void> {
     this.#told = leadership;
     if (leadership.leader !== null) this.#admission.noteLeader();
+    this.#skips.noteLeader(leadership);
     try {
       await this.#settings.onLeader?.({ ...leadership });
     } catch (error) {

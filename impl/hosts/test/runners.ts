@@ -15,6 +15,8 @@ export class Runners {
   loses: (from: ProcessId, to: ProcessId) => boolean = () => false;
   /** The text in the storage of each process. */
   disks: Map<ProcessId, string> = new Map();
+  /** How far the clock of a process is ahead, in milliseconds. */
+  readonly skews: Map<ProcessId, number> = new Map();
   readonly #protocol: Protocol;
   readonly #startMs: number;
   readonly #agenda = new Agenda();
@@ -60,7 +62,10 @@ export class Runners {
       },
       onWarning: (warning) => this.warnings.push(warning),
       tickMs,
-      clock: { now: () => this.#startMs + this.#agenda.now, wait: (ms, then) => this.#agenda.after(ms, then) },
+      clock: {
+        now: () => this.#startMs + this.#agenda.now + (this.skews.get(self) ?? 0),
+        wait: (ms, then) => this.#agenda.after(ms, then),
+      },
       random: this.#random,
       ...changes,
     });

@@ -46,7 +46,8 @@ export class FixedList implements Membership {
     this.#revival = new Revival(checked.id);
     const { algorithm, firstEpoch } = checked.options;
     const { requirements, warn } = parts;
-    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock: watchClock(hostTime, warn) });
+    const readClock = watchClock(hostTime, warn);
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock, mayBeIgnored: false });
   }
 
   get news(): Omit<News, "reigns"> {
@@ -130,6 +131,7 @@ export class FixedList implements Membership {
   }
 
   review(leadership: Leadership): Leadership {
+    this.#skips.noteLeader(leadership);
     return this.#revival.judge(leadership, this.#admission.voting);
   }
 

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { createElector, type DefaultPortableOptions, type Elector } from "../../portable/index.ts";
+import { createRunner, type Runner, type RunnerOptions } from "../../runner/index.ts";
 import { formatLetter } from "../../runner/letters.ts";
 import { Bus, seedRandom } from "../bus.ts";
 import { Runners } from "../runners.ts";
@@ -211,7 +212,102 @@ test.each(Object.keys(hosts))(
   },
 );
 
+describe("After a restore, with one clock that is an hour behind", () => {
+  const hourMs = 3_600_000;
+
+  /** Returns the number of reigns before the restore. */
+  async function restoreAfterElections(): Promise<number> {
+    await startAll();
+    const backup = new Map(deployed.disks);
+    await replaceLeader();
+    await replaceLeader();
+    await stopAll();
+    deployed.disks = backup;
+    return deployed.reigns.length;
+  }
+
+  const findHighest = (count: number): number => Math.max(...listEpochs().slice(0, count));
+
+  test.each(
+    ["raft", "raft-production", "paxos", "omni-paxos", "zookeeper", "stoller"].flatMap((name) =>
+      all.map((behind) => [name, behind] as const),
+    ),
+  )("runners of %s elect in a later epoch, although process %i has it and starts first", async (name, behind) => {
+    const runners = deployRunners(name);
+    deployed = runners;
+    const count = await restoreAfterElections();
+    runners.pass(100);
+    runners.skews.set(behind, -hourMs);
+    await runners.start(behind, all);
+    runners.pass(20);
+    // Alone, a process of Stoller's algorithm elects itself, and one of Paxos finds its lead in its storage.
+    const alone = name === "stoller" || name === "paxos" ? runners.reigns.length : count;
+    for (const self of all.filter((other) => other !== behind)) {
+      await runners.start(self, all);
+      runners.pass(30);
+    }
+    expect(runners.leaders).toHaveLength(1);
+    expect(listEpochs(alone).filter((epoch) => epoch <= findHighest(count))).toEqual([]);
+    expect(listEpochs().at(-1)).toBeGreaterThan(findHighest(count));
+  });
+
+  test("createElector elects in a later epoch, although that process starts first", { tags: "long" }, async () => {
+    deployed = new Electors("raft");
+    const count = await restoreAfterElections();
+    vi.setSystemTime(Date.now() - hourMs);
+    await deployed.start(3, all);
+    await deployed.pass(1);
+    vi.setSystemTime(Date.now() + hourMs);
+    for (const self of [1, 2]) {
+      await deployed.start(self, all);
+      await deployed.pass(30);
+    }
+    expect(deployed.leaders).toHaveLength(1);
+    expect(Math.min(...listEpochs(count))).toBeGreaterThan(findHighest(count));
+  });
+});
+
 describe("A runner", () => {
+  test.each([
+    ["2036", Date.UTC(2036, 0), {}, 1],
+    ["2036 and firstEpoch", Date.UTC(2036, 0), { firstEpoch: 0 }, 0],
+    ["2035", Date.UTC(2035, 11), {}, 0],
+    ["0", 0, {}, 0],
+  ])("warns only of a late clock that it needs: %s", async (_, nowMs, options, count) => {
+    const runners = new Runners(registry["raft"]!.model.protocol, nowMs);
+    deployed = runners;
+    await runners.start(1, [1], options);
+    runners.pass(20);
+    expect([runners.leaders, runners.listWarnings("clock").length]).toEqual([[1], count]);
+  });
+
+  test.each(["omni-paxos", "zookeeper"])(
+    "of %s with an empty storage follows a leader that ignores skips, and skips once the last such one is replaced",
+    async (name) => {
+      const runners = deployRunners(name);
+      deployed = runners;
+      // The letters of 0.6.0 say nothing about epochs, and it reads nothing about them.
+      const strip = (text: string): string =>
+        JSON.stringify({ ...JSON.parse(text), floor: undefined, highestEpoch: undefined });
+      const createOld = ((options: RunnerOptions): Runner => {
+        const runner = createRunner({ ...options, firstEpoch: 0, send: (to, text) => options.send(to, strip(text)) });
+        return { ...runner, receive: (text) => runner.receive(strip(text)) };
+      }) as typeof createRunner;
+      for (const self of all) await runners.start(self, all, {}, createOld);
+      runners.pass(30);
+      const [old] = runners.leaders;
+      for (const self of [...all.filter((other) => other !== old), old!]) {
+        expect(listEpochs()).toHaveLength(1);
+        await runners.stop(self);
+        runners.disks.delete(self);
+        await runners.start(self, all);
+        runners.pass(40);
+        expect(all.map((each) => runners.findLeaderOf(each))).toEqual(all.map(() => runners.leaders[0]));
+      }
+      expect(listEpochs().at(-1)).toBeGreaterThan(epochAt(startMs));
+    },
+  );
+
   test("takes no floor from a text that has waited in the network since before the stop of all", async () => {
     const runners = deployRunners("raft");
     deployed = runners;
