@@ -67,7 +67,15 @@ test.each([
 });
 
 // Diagrams need minutes for most larger scenarios, and where messages are held back.
-const largeButQuick = ["crash", "partition", "crash in a removal", "partition in a growth", "learners become voters"];
+const largeButQuick = [
+  "crash",
+  "partition",
+  "crash in a removal",
+  "partition in a growth",
+  "learners become voters",
+  "clocks without priorities",
+  "crash in a founding",
+];
 const quickInSets = votersEntries.filter(
   ({ id, title, scenario }) =>
     (scenario.timing === "timely" && pinned[id]!.states < 600_000) || largeButQuick.includes(title),
