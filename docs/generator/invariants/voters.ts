@@ -44,7 +44,7 @@ const appendix = [
     "**Equal priorities**, except in *crash*, *partition* and the scenarios *without priorities*. Priorities are an option of the host, and keep the search small. In the further scenarios that hold messages back, pre-votes, the check of the quorum and most greetings are off.",
     "**A wrong clock.** In the model, clocks differ, but each is ahead of every epoch that its process has forgotten.",
     "**A lost file together with a partition.** A process that has forgotten the latest roster can help a candidate with an earlier one, if it reaches nobody else.",
-    "**Handovers, connections that end, witnesses, addresses, and a rival that stops.** These are tested on the host, and are not modelled. The model treats each message between two clusters as a new call, which the host refuses.",
+    "**Handovers, connections that end, witnesses, addresses, a rival that stops, and the clock that a voter reads for a candidate.** These are tested on the host, and are not modelled. The model treats each message between two clusters as a new call, which the host refuses.",
   ]),
   `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker). Decision diagrams confirm the counts of the scenarios with timely messages and fewer than 600,000 states, and of some larger ones. The other counts come from one search.`,
 ];

@@ -323,6 +323,9 @@ export class Member {
       tell: (leadership) => this.#tell(leadership),
       receive: (frame) => this.#guarded(() => this.#receive(frame)),
       ask: (request) => this.#feed(request),
+      handOver: (heir) => {
+        if (this.lifecycle.announcer.reign !== null) this.ask({ type: "transfer", to: heir });
+      },
       runSoon: (action) => this.#guardSoon(action),
       warn: this.#errors.warn,
       warnOnce: this.#warnOnce,

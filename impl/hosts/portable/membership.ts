@@ -102,6 +102,8 @@ export interface Parts {
   tell(leadership: Leadership): void;
   receive(frame: Frame): void;
   ask(request: unknown): void;
+  /** Ends the work, and then transfers the lead. Does nothing without a reign, or if the heir may not lead. */
+  handOver(heir: ProcessId): void;
   /** Runs an action once the network has finished its change. If it throws, the process ends. */
   runSoon(action: () => void): void;
   warn(warning: HostError): void;

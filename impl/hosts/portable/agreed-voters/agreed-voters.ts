@@ -17,7 +17,7 @@ import { agreedVoters } from "../../voters/voters.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import type { Frame } from "../frames.ts";
 import type { Membership, Parts } from "../membership.ts";
-import { drawToken, type Names } from "../names.ts";
+import { drawToken, type Names, numberOf } from "../names.ts";
 import type { Checked } from "../options.ts";
 import type { News } from "../pulse.ts";
 import type { Services } from "../services.ts";
@@ -25,10 +25,14 @@ import type { MembershipTerms, Terms } from "../terms.ts";
 import { hostTime } from "../time.ts";
 import { describeFile, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
+import { Removal } from "./removal.ts";
 import { describeOverride, explainRivals, explainVoters, nobodyMayLead } from "./reports.ts";
 import { quietTicks, Settling } from "./settling.ts";
 
 const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
+
+/** A process reads its clock before it answers these, so that a candidate with a wrong clock learns the right epoch. */
+const beforeCampaigns: readonly VotersMessage["type"][] = ["Hello", "RequestPreVote", "TimeoutNow"];
 
 export class AgreedVoters implements Membership {
   readonly cluster: Cluster<RaftProduction>;
@@ -36,12 +40,15 @@ export class AgreedVoters implements Membership {
   readonly #names: Names;
   readonly #parts: Parts;
   readonly #reception: Reception;
+  readonly #removal: Removal;
   /** The epoch that the clock gives now. */
   readonly #findEpoch: () => number;
   /** The cluster of the reducer in this boot. */
   #booted: Cluster<Voters>;
   /** The processes that this boot has met. */
   readonly #met = new Set<ProcessId>();
+  /** Those of them that knew no cluster then, and have reported none since. */
+  readonly #newcomers = new Set<ProcessId>();
   /** The voters on the disk; none before the first roster is saved. */
   #voters: readonly ProcessId[] = [];
   /** Whether this boot has known no leader yet, and the first calls to and from the others may still be on their way. */
@@ -60,7 +67,10 @@ export class AgreedVoters implements Membership {
       mayOverride: options.allowTwoLeadersOnRemoval === true,
     });
     const wait = (then: () => void): (() => void) => parts.clock.arm(quietTicks * tickMs, then);
-    this.#settling = new Settling(cluster.self, wishOf(this.#booted), wait);
+    this.#removal = new Removal(cluster);
+    this.#settling = new Settling(cluster.self, wishOf(this.#booted), wait, () =>
+      this.#removal.isAwaited(this.#voters),
+    );
     this.#reception = new Reception(names, services, parts, () => ({ cluster: this.#booted, roster: this.#roster }));
   }
 
@@ -114,7 +124,9 @@ export class AgreedVoters implements Membership {
 
   stop(): void {
     this.#settling.stop();
+    this.#reception.stop();
     this.#met.clear();
+    this.#newcomers.clear();
   }
 
   describeTerms(to: ProcessId): MembershipTerms {
@@ -133,8 +145,11 @@ export class AgreedVoters implements Membership {
   }
 
   meet(other: ProcessId, terms: Terms): void {
-    const { listed, unlisted } = terms.introduction!;
+    const { listed, unlisted, isNew } = terms.introduction!;
     this.#met.add(other);
+    if (isNew) this.#newcomers.add(other);
+    const list = listed.map(([name]) => numberOf(name));
+    this.#removal.noteList(other, list);
     this.#reception.learn([...listed, ...unlisted]);
     this.#callVoters();
     this.#ask({ type: "connected", process: other });
@@ -149,7 +164,10 @@ export class AgreedVoters implements Membership {
     if (input.type === "request" && input.request.type === "campaign") this.#readClock();
     if (input.type !== "receive") return;
     const { type, report } = input.message;
-    if (type === "TimeoutNow") this.#readClock();
+    if (beforeCampaigns.includes(type)) this.#readClock();
+    if (report.roster !== null) this.#newcomers.delete(input.from);
+    const mustHandOver = type === "AppendEntriesResponse" && this.#removal.needsHandover(input.from, this.#voters);
+    if (mustHandOver) this.#parts.runSoon(() => this.#parts.handOver(input.from));
     // One of the two has joined a cluster since they connected. Their next call is refused, and reports that.
     const isForeign = isFoundedApart(this.#roster, report.roster?.identity ?? null);
     if (isForeign) this.#parts.runSoon(() => this.#parts.network.hangUp(input.from));
@@ -237,11 +255,23 @@ export class AgreedVoters implements Membership {
         }),
       send: (to, incarnation, message: VotersMessage) => {
         // A process that was not met may belong to another cluster. Raft repeats what matters.
-        if (this.#met.has(to)) paced.send(to, incarnation, message);
+        if (this.#met.has(to) && !this.#mayMislead(to, message)) paced.send(to, incarnation, message);
       },
       arm: (timer, ticks, ring) =>
         timer === "election" ? this.#armElection(paced, given, ticks, ring) : paced.arm(timer, ticks, ring),
     };
+  }
+
+  /**
+   * Whether a greeting could draw a process without files into the wrong cluster. It would keep that identity for good.
+   * So a process leaves it to a leader or a candidate while it has a rival, or its first calls may yet find one. A learner
+   * does not wait for those calls, since new voters would not wait for its answer, and could found a second cluster.
+   */
+  #mayMislead(to: ProcessId, { type, report }: VotersMessage): boolean {
+    const isGreeting = type === "Hello" || type === "HelloResponse";
+    if (!isGreeting || report.roster === null || !this.#newcomers.has(to)) return false;
+    const isCalling = this.#isSearching && !this.#parts.network.hasTriedAll;
+    return this.#reception.hasRival || (isCalling && report.wish.includes(this.cluster.self));
   }
 
   /** A process that is merely slow to connect must not count as silent. To the reducer, the timer is then late. */

@@ -1,5 +1,6 @@
 /** Each new epoch is at least the clock's, unless `firstEpoch` replaces the clock. */
 import { expect, test, vi } from "vitest";
+import * as clockEpochs from "../../clock-epochs.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
 
@@ -67,4 +68,24 @@ test("A clock that is decades ahead does not take the epochs beyond 31 bits", as
   expect(fleet.epochs.at(-1)).toBeGreaterThan(epoch);
   expect(fleet.epochs.at(-1)).toBeLessThan(2 ** 31);
   expect(fleet.warnings).toContainEqual(expect.stringContaining("Correct the clock"));
+});
+
+test.each([
+  ["with pre-votes", {}],
+  ["without pre-votes", { preVote: false }],
+])("After a restore, a candidate with a wrong clock takes its epoch from the voters, %s", async (_, parameters) => {
+  const fleet = new Fleet();
+  const deploy = async (): Promise<void> => {
+    vi.spyOn(clockEpochs, "watchClock").mockReturnValueOnce(() => 0);
+    await fleet.start([1], three, { parameters });
+    await fleet.start([2, 3], three, { parameters: { ...parameters, priority: { 1: 1 } } });
+    await fleet.expectSettled(three);
+    expect(fleet.leaders).toEqual([1]);
+    await fleet.stop(...three);
+  };
+  await deploy();
+  const backup = three.map((id) => fleet.disks.get(id)!.text);
+  await deploy();
+  for (const [index, id] of three.entries()) fleet.disks.get(id)!.text = backup[index]!;
+  await deploy();
 });

@@ -92,3 +92,59 @@ test("A voter is not told to give up its files if its cluster is down, and anoth
   expect(fleet.errors).toContainEqual(expect.stringContaining("process 3 refuses a process 1"));
   expect([fleet.at(3).isReady, listAdvice(fleet)]).toEqual([false, []]);
 });
+
+/** Process 1 runs alone, and process 2 has the files of a trial run. */
+async function prepareTrial(): Promise<Fleet> {
+  const fleet = new Fleet();
+  fleet.windDownMs = 0;
+  await fleet.found([2], 2);
+  await fleet.stop(2);
+  await fleet.roll([1], [1]);
+  return fleet;
+}
+
+test("Old files do not spread to a newcomer that meets them first", async () => {
+  const fleet = await prepareTrial();
+  fleet.canCall = (from, to) => from !== 3 || to !== 1;
+  await fleet.start([3, 2], three);
+  await advance(3_000);
+  expect([fleet.at(3).connected, fleet.votersOf(3)]).toEqual([[2], []]);
+  fleet.canCall = () => true;
+  await fleet.whenReady([3]);
+  await fleet.stop(2);
+  fleet.disks.delete(2);
+  await fleet.roll([2, 1], three);
+  await fleet.expectSettled(three);
+});
+
+test("A newcomer that has joined the wrong cluster does not give its identity back to an emptied process", async () => {
+  const fleet = await prepareTrial();
+  fleet.canCall = (_, to) => to !== 1;
+  await fleet.start([2, 3], three, { mayLead: false });
+  await advance(1_500);
+  expect([fleet.leaders, fleet.votersOf(3)]).toEqual([[1], [2]]);
+  await fleet.stop(2);
+  fleet.disks.delete(2);
+  fleet.canCall = (from, to) => from !== 2 || to !== 1;
+  await advance(3_000);
+  await fleet.start([2], three);
+  await advance(3_000);
+  expect([fleet.at(2).connected, fleet.votersOf(2)]).toEqual([[3], []]);
+});
+
+test("If old files have become a cluster with a newcomer, the steps in the error work", async () => {
+  const fleet = await prepareTrial();
+  fleet.canCall = (_, to) => to !== 1;
+  await fleet.start([2, 3], three);
+  await fleet.whenReady([2, 3]);
+  fleet.canCall = () => true;
+  await advance(3_000);
+  expect(fleet.errors).toContainEqual(expect.stringContaining("stop it and every new process that has joined it"));
+  await fleet.stop(2, 3);
+  for (const id of [2, 3]) fleet.disks.delete(id);
+  await advance(5_000);
+  // Each of the two clusters has had a leader.
+  fleet.mostWorks = 1;
+  await fleet.roll([2, 3, 1], three);
+  await fleet.expectSettled(three);
+});

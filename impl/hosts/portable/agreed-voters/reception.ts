@@ -39,10 +39,20 @@ export class Reception {
     this.#look = look;
   }
 
+  /** Whether a listed process has lately been met in another cluster. */
+  get hasRival(): boolean {
+    return this.#stopTimers.size > 0;
+  }
+
   /** The contacts of those processes whose names are known. */
   listContacts(processes: readonly ProcessId[]): readonly Contact[] {
     const known = processes.filter((process) => this.#names.has(process)).map((process) => this.#names.of(process));
     return known.map((name) => [name, this.#services.addresses?.find(name) ?? null]);
+  }
+
+  /** The process has stopped, and its timers with it. */
+  stop(): void {
+    this.#stopTimers.clear();
   }
 
   /** Learns of further processes. What is known stays, since the source may be outdated. */

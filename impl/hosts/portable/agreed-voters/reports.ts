@@ -16,7 +16,7 @@ export function describeOverride(names: Names, silent: readonly ProcessId[]): Ho
 export function describeOtherCluster(self: string, other: string): HostError {
   return new HostError(
     "members",
-    `process ${self} refuses a process ${other}, whose files are from another cluster\nIf one of the two has the files of a trial run or of an earlier installation, stop it, and start it with an empty data directory. Keep the files of all other processes. If ${other} belongs to another installation, correct the address.`,
+    `process ${self} refuses a process ${other}, whose files are from another cluster\nIf one of the two has the files of a trial run or of an earlier installation, stop it and every new process that has joined it. Then start them with empty data directories. Keep the files of all other processes. If ${other} belongs to another installation, correct the address.`,
   );
 }
 
@@ -24,7 +24,7 @@ export function describeOtherCluster(self: string, other: string): HostError {
 export function explainRivals(cluster: Cluster<Voters>, state: VotersState | null, names: Names): string | null {
   if (state === null || !yieldsToRival(cluster, state)) return null;
   const rivals = names.list(state.rivals!);
-  return `its files are from another cluster than those of process ${rivals}, so it does not stand for election\nStop the processes that have the files of a trial run or of an earlier installation, and start them with an empty data directory. Keep the files of all others. If that is another installation, correct the addresses.`;
+  return `its files are from another cluster than those of process ${rivals}, so it does not stand for election\nStop the processes that have the files of a trial run or of an earlier installation, and every new process that has joined them. Then start each with an empty data directory. Keep the files of all others. If that is another installation, correct the addresses.`;
 }
 
 export function describeOtherAddresses(self: string, other: string): HostError {

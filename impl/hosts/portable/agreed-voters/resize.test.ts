@@ -260,7 +260,7 @@ describe("Without a majority of the voters,", () => {
   test("a shorter list waits while a removed process answers", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
     await fleet.found(five, 5);
-    await fleet.roll([1], [1], forced);
+    await fleet.start([1], [1], forced);
     fleet.at(1).cutOff([3, 4, 5]);
     await advance(10_000);
     expect(fleet.leaders).toEqual([5]);
@@ -269,7 +269,7 @@ describe("Without a majority of the voters,", () => {
   test("a shorter list elects nobody in a partition", async () => {
     const fleet = new Fleet();
     await fleet.found(three, 3);
-    await fleet.roll([1], [1]);
+    await fleet.start([1], [1]);
     fleet.at(1).cutOff([2, 3]);
     await advance(15_000);
     expect([fleet.leaders, fleet.mostWorks]).toEqual([[3], 1]);
@@ -278,7 +278,7 @@ describe("Without a majority of the voters,", () => {
   test("the option takes a partition for a stop, and one leader remains when it heals", async () => {
     const fleet = new Fleet();
     await fleet.found(three, 3);
-    await fleet.roll([1], [1], forced);
+    await fleet.start([1], [1], forced);
     fleet.at(1).cutOff([2, 3]);
     await advance(5_000);
     expect([fleet.leaders, fleet.warnings]).toEqual([[3, 1], [override]]);
@@ -310,7 +310,9 @@ test("Newcomers ask the voters that they should replace, although they only meet
   const fleet = new Fleet();
   const next = [3, 4, 5];
   await fleet.found(three, 1);
-  await fleet.roll(next, next, forced);
+  // Otherwise it would get the lead, and replace them.
+  await fleet.start([3], next, { ...forced, mayLead: false });
+  await fleet.roll([4, 5], next, forced);
   await advance(10_000);
   expect([fleet.mostWorks, fleet.leaders, fleet.warnings]).toEqual([1, [1], []]);
 });

@@ -1,6 +1,6 @@
 /**
  * A rollout takes its next step as soon as a process is ready, or has ended. So both wait for the change of the voters
- * that the step allows. Neither wait can hang: it also ends when the leader changes nothing.
+ * that the step allows. Both waits also end when the leader changes nothing, unless the next step would leave no majority.
  */
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import { isSameList } from "../../voters/roster.ts";
@@ -14,14 +14,24 @@ export class Settling {
   readonly #self: ProcessId;
   readonly #wish: readonly ProcessId[];
   readonly #wait: (then: () => void) => () => void;
+  readonly #awaitsRemoval: () => boolean;
   #cancel: () => void = () => {};
   #release: () => void = () => {};
 
-  /** @param wait - calls a function after `quietTicks`, unless the returned function is called or the process stops */
-  constructor(self: ProcessId, wish: readonly ProcessId[], wait: (then: () => void) => () => void) {
+  /**
+   * @param wait - calls a function after `quietTicks`, unless the returned function is called or the process stops
+   * @param awaitsRemoval - whether the process still needs voters that the rollout would stop next
+   */
+  constructor(
+    self: ProcessId,
+    wish: readonly ProcessId[],
+    wait: (then: () => void) => () => void,
+    awaitsRemoval: () => boolean,
+  ) {
     this.#self = self;
     this.#wish = wish;
     this.#wait = wait;
+    this.#awaitsRemoval = awaitsRemoval;
   }
 
   /** The leader or the voters have changed. */
@@ -30,7 +40,8 @@ export class Settling {
     this.#cancel();
     if (this.isOver || leader === null) return;
     const end = (): void => {
-      this.isOver = true;
+      if (this.#awaitsRemoval()) this.#cancel = this.#wait(end);
+      else this.isOver = true;
     };
     if (isSameList(voters, this.#wish)) end();
     else this.#cancel = this.#wait(end);
