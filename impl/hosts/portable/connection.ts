@@ -62,8 +62,8 @@ export interface ConnectionReports {
   misunderstood(other: Other): void;
   /** The other end is an observer. Returns why it is refused, or `null`. */
   observed(connection: Connection): ConnectionRefusal | null;
-  /** The other end looks for a twin. Returns the answer, or `null` for none. */
-  probed(token: unknown): string | null;
+  /** The other end looks for a twin, asks whether it is listed, or answers that. Returns the answer, or `null` for none. */
+  probed(token: unknown, from: ProcessId): string | null;
   message(frame: Frame): void;
   /** A pulse has arrived. */
   heard(news: News): void;
@@ -155,6 +155,11 @@ export class Connection {
   /** Identifies this process to the other end, which should be the process `to`. */
   greet(to: ProcessId): void {
     this.#send("hello", to, this.#party.protocol, greeting);
+  }
+
+  /** Asks process `to` whether it lists this one, in place of a greeting. */
+  probe(to: ProcessId): void {
+    this.#send("probe", to, null);
   }
 
   /** How long nothing has arrived, in milliseconds. */
@@ -267,7 +272,7 @@ export class Connection {
       return this.#reports.observed(this);
     }
     if (frame.kind === "probe") {
-      const answer = this.#reports.probed(frame.content);
+      const answer = this.#reports.probed(frame.content, frame.from);
       if (answer !== null) this.#send("probe", frame.from, answer);
       this.close();
       return null;

@@ -132,7 +132,7 @@ const reports: Readonly<Record<keyof NetworkReports, Play>> = {
   async foundUnlisted(scene) {
     scene.plant(FixedList.prototype, "noteUnlisted");
     await scene.start(2, { ...fixed, processes: [2, 3] });
-    await scene.start(1, fixed);
+    await scene.start(1, { ...fixed, transport: { ...scene.wire.connect(), connectsToAll: true } });
   },
   async foundTwin(scene) {
     const bus = new Bus();

@@ -185,7 +185,7 @@ export class Member {
           this.#reporter.reportOnce(describeOtherVersion(names.of(id), names.of(other)));
         },
         turnedAway: (by, why) => this.#giveWay(`process ${names.of(by)} refuses process ${names.of(id)}: ${why}`),
-        foundUnlisted: () => this.#membership.noteUnlisted?.(),
+        foundUnlisted: (by) => this.#membership.noteUnlisted?.(by),
         foundTwin: () => this.#giveWay(`another program answers at the address of process ${names.of(id)}`),
         failed: (error) => this.#reporter.reportOnce(error),
         meeting: (other, incarnation) => {

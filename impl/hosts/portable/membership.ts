@@ -60,8 +60,8 @@ export interface Membership {
   leave?(): Promise<void> | null;
   /** A connection has begun, has ended, or takes messages now. */
   noteConnections?(): void;
-  /** A process that is not in the list was refused. */
-  noteUnlisted?(): void;
+  /** A listed process says that its own list lacks this one. */
+  noteUnlisted?(by: ProcessId): void;
   /** A listed process was refused, since it runs a version that this one does not understand. */
   noteOtherVersion?(other: ProcessId): void;
   noteMayLead?(): void;

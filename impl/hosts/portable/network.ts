@@ -48,8 +48,8 @@ export interface NetworkReports {
   /** Another process takes the messages of this one from now on. */
   welcomed(): void;
   refused(why: ConnectionRefusal): void;
-  /** A process that is not in the list has connected. */
-  foundUnlisted(): void;
+  /** A listed process says that its own list lacks this one. */
+  foundUnlisted(by: ProcessId): void;
   /** Another process answers at the address of this one. */
   foundTwin(): void;
   /** The transport has an error, after which it continues. */
@@ -84,10 +84,13 @@ export interface NetworkOptions {
 /** The maximum number of connections whose other end has not identified itself. */
 const mostStrangers = 64;
 
-/** The number of beats after which a leader greets the processes that have not connected to it. */
+/** The number of beats after which a process asks again whether those without a connection list it. */
 const knockBeats = 20;
 
-/** The reports of a connection that only carries a greeting. */
+/** The answer to a probe from a process that is not in a fixed list. */
+const unlisted = "unlisted";
+
+/** The reports of a connection that only carries a probe. */
 const unheard: ConnectionReports = {
   ...{ message() {}, heard() {}, welcomed() {}, failed() {}, refused() {}, turnedAway() {}, closed() {}, drained() {} },
   greeted: () => "stranger",
@@ -121,7 +124,7 @@ export class Network {
   readonly #twins: TwinCheck;
   readonly #ports: ClosedPorts;
   readonly #knocks: Map<ProcessId, Connection> = new Map();
-  #beatsInReign = 0;
+  #beats = 0;
   #party: Party | null = null;
   #stopBeating: (() => void) | null = null;
   #closing: Promise<void> | null = null;
@@ -237,6 +240,7 @@ export class Network {
     this.#party = this.#describeParty(incarnation);
     if (this.#stopBeating === null) this.#beatLater();
     for (const link of this.#links.values()) if (!this.#cutOff.has(link.other)) link.open();
+    this.#knock();
   }
 
   /** Closes all connections, and opens no others until `open` is called. */
@@ -312,27 +316,33 @@ export class Network {
       this.#beatLater();
       for (const { connection } of this.#links.values()) connection?.beat();
       this.audience.inform();
-      this.#beatsInReign = this.#options.news().reigns ? this.#beatsInReign + 1 : 0;
-      if (this.#beatsInReign > 0 && this.#beatsInReign % knockBeats === 0) this.#knock();
+      this.#beats += 1;
+      if (this.#beats % knockBeats === 0) this.#knock();
     });
   }
 
-  /**
-   * A process with a lower number that does not list this one never connects, so two groups could elect and never meet.
-   * A greeting lets that process warn. It refuses the connection in any case.
-   */
+  /** A process that does not list this one never calls it, and refuses its calls. So it looks dead unless it is asked. */
   #knock(): void {
     if (this.#options.transport.connectsToAll !== true || this.#options.admitsUnlisted) return;
     for (const { other, connection } of this.#links.values()) {
-      if (this.#party === null || other > this.#options.self || connection !== null || this.#cutOff.has(other))
-        continue;
+      if (this.#party === null || connection !== null || this.#cutOff.has(other)) continue;
       if (this.#knocks.get(other)?.isClosed === false) continue;
+      const channel = this.#connect(other);
+      const probed = (answer: unknown): null => {
+        if (answer === unlisted && this.#isFrom(channel, other)) this.#reports.foundUnlisted(other);
+        return null;
+      };
       // A firewall may block this direction, so failures are not reported.
-      const knock = new Connection(this.#connect(other), this.#party, unheard);
+      const knock = new Connection(channel, this.#party, { ...unheard, probed });
       this.#knocks.set(other, knock);
       knock.start();
-      knock.greet(other);
+      knock.probe(other);
     }
+  }
+
+  #answerProbe(token: unknown, from: ProcessId): string | null {
+    const { self, others, admitsUnlisted } = this.#options;
+    return admitsUnlisted || from === self || others.includes(from) ? this.#twins.answer(token) : unlisted;
   }
 
   #accept(channel: Channel): void {
@@ -396,7 +406,7 @@ export class Network {
       greeted: (connection, other) => (closeIfResting() ? null : this.#greeted(connection, channel, expected, other)),
       heard: (news) => this.#reports.heard(news),
       welcomed: () => this.#reports.welcomed(),
-      probed: (token) => this.#twins.answer(token),
+      probed: (token, from) => this.#answerProbe(token, from),
       failed: (error) => {
         // A program's own transport need not know a process that is not in its list.
         if (expected === null || this.#options.others.includes(expected)) this.#fail(error);
@@ -459,7 +469,6 @@ export class Network {
     const { self, others, admitsUnlisted } = this.#options;
     const isListed = others.includes(id);
     const isReversed = expected === null ? id > self : id < self;
-    if (!isListed && id !== self) this.#reports.foundUnlisted();
     if (id === self || id !== (expected ?? id)) return "stranger";
     if ((!isListed || isReversed) && !admitsUnlisted) return "stranger";
     if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";

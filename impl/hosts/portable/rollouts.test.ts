@@ -321,17 +321,39 @@ test("A handover does not wait for followers that have just restarted", async ()
   expect(followers).toContain(listLeaders()[0]);
 });
 
-test("With a fixed list, new processes that elect alone cause a warning, although no old process connects to them", {
+test.each([
+  ["higher", three, [4, 5], withLearners(1, 2)],
+  ["lower", [3, 4, 5], [1, 2], withLearners(4, 5)],
+])(
+  "With a fixed list, new processes with %s numbers stay out while the old ones do not list them",
+  { tags: ["long", "gate"] },
+  async (_, old, added, change) => {
+    common = fixed;
+    await start(old, old);
+    await start(added, five, change, 20_000);
+    // Their files now have the new list.
+    await start(added, five, change, 10_000);
+    expect([epochs.length, old.includes(listLeaders()[0]!), listSplits()]).toEqual([1, true, []]);
+    for (const id of added) expect(errors).toContainEqual(expect.stringContaining(`${id} is not in the list of`));
+    await stop(...old);
+    await start(old, five, change, 15_000);
+    expect(five.filter((id) => open.get(id)!.isReady)).toEqual(five);
+    expectOrderlyLeaders();
+  },
+);
+
+test("With a fixed list, processes that have elected behind a partition leave when they find that they are not listed", {
   tags: ["long", "gate"],
 }, async () => {
   common = fixed;
-  await start(three, three);
-  await start([4, 5], five, withLearners(1, 2), 9_000);
-  expect([listLeaders().length, listSplits().length]).toEqual([2, 3]);
-  // The remedy of the warning is to stop all first.
-  mostLeaders = 0;
-  await start(five, five, withLearners(1, 2));
-  expect([mostLeaders, five.filter((id) => open.get(id)!.isReady)]).toEqual([1, five]);
+  await start([1], [1]);
+  await start([2, 3], three, {}, 0);
+  for (const id of [2, 3]) open.get(id)!.cutOff([1]);
+  await advance(10_000);
+  expect(listLeaders()).toHaveLength(2);
+  for (const id of [2, 3]) open.get(id)!.cutOff([]);
+  await advance(6_000);
+  expect(listLeaders()).toEqual([1]);
 });
 
 test("With a fixed list, a listed process with the old list keeps the others out, and warns", async () => {

@@ -1,8 +1,9 @@
 /**
  * Decides which processes take part in an election together: those with the same list, order and parameters.
  *
- * Two processes that differ exchange no messages, so each side could elect a leader. Two rules prevent that:
+ * Two processes that differ exchange no messages, so each side could elect a leader. Three rules prevent that:
  *
+ * - A process stays out while one in its list answers that it does not list this one.
  * - If the list or the parameters differ, the process that was started later stays out while the other one answers.
  * - If only the order differs, the order with a majority wins: see `one-order.ts`.
  *
@@ -108,7 +109,7 @@ export class Admission {
     // Two programs that start in the same millisecond have the same incarnation.
     const isLater = incarnation === other.incarnation ? this.#self > other.id : incarnation > other.incarnation;
     if (!isLater) {
-      const warning = this.#describeSplit(what, `process ${pair.other}, which has other ${what}`);
+      const warning = this.#describeSplit(what, pair.other);
       return { refusal, staysOut: false, warning };
     }
     const show = (terms: Pick<Terms, "members" | "parameters">): string =>
@@ -118,15 +119,18 @@ export class Admission {
     return { refusal, staysOut: true, error };
   }
 
-  /** The warning about a process that lists this one, but is not listed here. Its name is not known. */
-  describeUnlisted(): HostError {
-    return this.#describeSplit("members", "a process that is not in its list");
+  /** The error about a listed process that does not list this one. */
+  describeUnlisted(by: ProcessId): HostError {
+    const what = `process ${this.#names.of(this.#self)} is not in the list of process ${this.#names.of(by)}`;
+    const remedy =
+      "This process takes no part while that one runs. Stop all processes, and then start them with the same list.";
+    return new HostError("members", `${what}\n${remedy}`);
   }
 
-  #describeSplit(code: "members" | "parameters", whom: string): HostError {
+  #describeSplit(code: "members" | "parameters", other: string): HostError {
     return new HostError(
       code,
-      `process ${this.#names.of(this.#self)} has met ${whom}: two groups may each elect a leader, even in the same epoch\nStop all processes, and then start them with the same settings.`,
+      `process ${this.#names.of(this.#self)} has met process ${other}, which has other ${code}: two groups may each elect a leader, even in the same epoch\nStop all processes, and then start them with the same settings.`,
     );
   }
 }

@@ -147,8 +147,9 @@ export class FixedList implements Membership {
     this.#startIfSafe();
   }
 
-  noteUnlisted(): void {
-    this.#parts.warnOnce(this.#admission.describeUnlisted());
+  noteUnlisted(by: ProcessId): void {
+    this.#stayOut(by);
+    this.#parts.reporter.reportOnce(this.#admission.describeUnlisted(by));
   }
 
   noteOtherVersion(other: ProcessId): void {
