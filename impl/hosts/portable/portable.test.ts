@@ -110,7 +110,7 @@ describe("an election over messages", () => {
   test("writes at the first start, so a primary of Viewstamped Replication that returns does not lead its view again", {
     tags: ["long", "gate"],
   }, async () => {
-    const options = { ...pickAlgorithm("viewstamped"), processes: [1, 2, 3] };
+    const options = { ...pickAlgorithm("viewstamped"), processes: [1, 2, 3], firstEpoch: 0 };
     const storage = createMemoryStorage();
     const primary = await start(1, { ...options, storage });
     for (const id of [2, 3]) await start(id, options);
