@@ -2,7 +2,7 @@
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Contact } from "../voters/introduction.ts";
 import type { VotersDurable } from "../voters/vocabulary.ts";
-import type { Voting } from "./voting.ts";
+import type { Voting } from "../voting.ts";
 
 /** The content of the file. */
 export interface Kept {

@@ -25,7 +25,7 @@ export interface Letter {
   readonly tickMs?: number;
   /** The floor of the sender: see `../skips.ts`. */
   readonly floor?: number | null;
-  /** The latest epoch that the sender knows, if its protocol has a first process. */
+  /** The latest epoch that the sender knows, if its protocol has a first process or stores its decision. */
   readonly epoch?: number;
   /** An epoch below which the sender accepts no leader, if the algorithm needs that. */
   readonly highestEpoch?: number;

@@ -1,11 +1,14 @@
 /** Connects the runner of all hosts to the storage, the network and the clock of a user. */
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
+import { findTraits } from "../../algorithms/requirements.ts";
 import { watchClock } from "../clock-epochs.ts";
 import { HostError, markFatal } from "../error.ts";
 import { Premises } from "../premises.ts";
+import { Revival } from "../revival.ts";
 import { drawnTicks, Runner } from "../runner.ts";
 import { Skips } from "../skips.ts";
+import { findVoting } from "../voting.ts";
 import { warn } from "../warnings.ts";
 import { Admission } from "./admission.ts";
 import { Disk, type Stored } from "./disk.ts";
@@ -28,6 +31,7 @@ export class RunningProcess {
   readonly #post: Post;
   readonly #admission: Admission;
   readonly #premises: Premises;
+  readonly #revival: Revival;
   /** It reads the clock, so it is made at the start, where a failure of the clock stops the process. */
   #skips!: Skips;
   /** The algorithm; `null` while the storage loads, and while the process waits for others. */
@@ -55,10 +59,12 @@ export class RunningProcess {
     this.#disk = new Disk(settings);
     this.#post = new Post(settings, (letter) => this.#enqueue(() => this.#answerStranger(letter)));
     this.#admission = new Admission(settings);
-    this.#premises = new Premises(settings.cluster.self, settings.requirements, {
+    const { self, processes, parameters } = settings.cluster;
+    this.#revival = new Revival(self, findVoting(settings.requirements, processes, parameters));
+    this.#premises = new Premises(self, settings.requirements, {
       // A runner never resigns.
       rest: () => () => {},
-      tell: (leadership) => void this.#tell(leadership),
+      tell: (leadership) => void this.#tell(this.#revival.judge(leadership)),
       reboot: () => this.#restart(),
       remember: () => this.#enqueue(() => this.#write(this.#durable, () => {})),
     });
@@ -97,6 +103,7 @@ export class RunningProcess {
     this.#runner?.stop();
     this.#runner = null;
     this.#premises.stop();
+    this.#revival.stop();
     if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
   }
 
@@ -138,6 +145,7 @@ export class RunningProcess {
     this.#waitingRoom = null;
     const hasChanged = this.#durable !== undefined && this.#admission.hasChanged;
     const durable = this.#skips.boot(this.#durable, hasChanged, this.#premises.highestEpoch);
+    if (findTraits(this.#settings.requirements).storesDecision) this.#revival.start(this.#findLeadership(durable));
     this.#admission.noteStart();
     const runner = new Runner(this.#settings.protocol, this.#settings.cluster, {
       write: (durable, done) => this.#write(durable, done),
@@ -203,10 +211,10 @@ export class RunningProcess {
   }
 
   /** Tells another process the incarnation of this one. Until it knows that, this one refuses its messages. */
-  #greet(to: ProcessId): void {
+  #greet(to: ProcessId, asksForAnswer = false): void {
     if (this.#isStopped || !this.#admission.mayGreet) return;
     const known = this.#runner === null ? this.#admission.met.get(to) : this.#runner.hosted?.known[to];
-    const toIncarnation = known ?? null;
+    const toIncarnation = asksForAnswer ? null : (known ?? null);
     this.#post.send({ incarnation: this.#incarnation, to, toIncarnation, ...this.#admission.terms, ...this.#news });
   }
 
@@ -219,8 +227,21 @@ export class RunningProcess {
   /** What each letter says about epochs. */
   get #news(): Pick<Letter, "floor" | "epoch" | "highestEpoch"> {
     const highestEpoch = Math.max(this.#premises.highestEpoch, this.#skips.own);
-    const epoch = this.#settings.requirements.needs.includes("first process") ? this.#told.epoch : undefined;
+    const epoch = this.#epoch;
     return { ...this.#skips.terms, ...(epoch !== undefined && { epoch }), ...(highestEpoch > 0 && { highestEpoch }) };
+  }
+
+  /** The latest epoch that this process knows, if the others need it. */
+  get #epoch(): number | undefined {
+    const { requirements } = this.#settings;
+    if (findTraits(requirements).storesDecision) return this.#findLeadership(this.#durable).epoch;
+    return requirements.needs.includes("first process") ? this.#told.epoch : undefined;
+  }
+
+  /** The leader and the epoch in a durable value. */
+  #findLeadership(durable: unknown): Leadership {
+    const { protocol, cluster } = this.#settings;
+    return protocol.leadership(cluster, protocol.init(cluster, durable));
   }
 
   /** Only a letter to this incarnation counts. Any other could have waited in the network since before a stop of all. */
@@ -229,12 +250,17 @@ export class RunningProcess {
     if (toIncarnation !== this.#incarnation) return;
     this.#skips.meet(from, letter, this.#runner === null ? this.#durable : undefined);
     this.#premises.hear(highestEpoch);
+    this.#revival.meet(from, letter.epoch ?? 0);
+    const confirmed = this.#revival.confirm(this.#told);
+    if (confirmed !== null) void this.#tell(confirmed);
     if (this.#runner !== null && this.#skips.hear(highestEpoch, this.#told)) this.#restart();
   }
 
   #send(to: ProcessId, toIncarnation: number | null, message: unknown): void {
     const incarnation = this.#incarnation;
     const runner = this.#runner;
+    // Followers do not answer a heartbeat, and the network may have lost the first greeting.
+    if (this.#revival.isInDoubt && to !== this.#settings.cluster.self) this.#greet(to, true);
     const terms = { ...this.#admission.findTermsFor(to, toIncarnation), ...this.#news };
     if (to !== this.#settings.cluster.self) this.#post.send({ incarnation, to, toIncarnation, ...terms, message });
     else this.#enqueue(() => runner?.feed({ type: "arrival", from: to, incarnation, to: incarnation, message }));

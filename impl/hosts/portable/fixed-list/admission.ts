@@ -14,6 +14,7 @@ import { writeSorted } from "../../../../spec/values.ts";
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import type { Requirements } from "../../needs.ts";
 import { Agreement, describeOtherOrder } from "../../one-order.ts";
+import { findVoting, type Voting } from "../../voting.ts";
 import type { Other } from "../connection.ts";
 import { describeOtherSetting, HostError } from "../error.ts";
 import type { Kept } from "../kept.ts";
@@ -21,7 +22,6 @@ import type { Names } from "../names.ts";
 import type { Checked } from "../options.ts";
 import { dependsOnOrder } from "../order.ts";
 import { difference, type Terms } from "../terms.ts";
-import { findVoting, type Voting } from "../voting.ts";
 
 /** The decision about another process, from its terms. */
 export interface Judgement {

@@ -10,6 +10,7 @@ import { restrictCandidacy } from "../../candidacy.ts";
 import { watchClock } from "../../clock-epochs.ts";
 import { pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
+import { Revival } from "../../revival.ts";
 import { Skips } from "../../skips.ts";
 import type { ConnectionRefusal, Other } from "../connection.ts";
 import type { Frame } from "../frames.ts";
@@ -20,7 +21,6 @@ import type { News } from "../pulse.ts";
 import type { MembershipTerms, Terms } from "../terms.ts";
 import { hostTime } from "../time.ts";
 import { Admission } from "./admission.ts";
-import { Revival } from "./revival.ts";
 
 export class FixedList implements Membership {
   readonly cluster: Cluster;
@@ -43,7 +43,7 @@ export class FixedList implements Membership {
     this.#options = checked.options;
     this.#parts = parts;
     this.#admission = new Admission(checked, parts.requirements);
-    this.#revival = new Revival(checked.id);
+    this.#revival = new Revival(checked.id, this.#admission.voting);
     const { algorithm, firstEpoch } = checked.options;
     const { requirements, warn } = parts;
     const readClock = watchClock(hostTime, warn);
@@ -132,7 +132,7 @@ export class FixedList implements Membership {
 
   review(leadership: Leadership): Leadership {
     this.#skips.noteLeader(leadership);
-    return this.#revival.judge(leadership, this.#admission.voting);
+    return this.#revival.judge(leadership);
   }
 
   hear({ reigns, highestEpoch }: News): void {
@@ -143,7 +143,8 @@ export class FixedList implements Membership {
   }
 
   noteConnections(): void {
-    this.#confirmLead();
+    const confirmed = this.#revival.confirm(this.#parts.findLeadership());
+    if (confirmed !== null) this.#parts.tell(confirmed);
     this.#startIfSafe();
   }
 
@@ -240,12 +241,5 @@ export class FixedList implements Membership {
     // There is a leader, so the time without one counts anew.
     lifecycle.suspend();
     lifecycle.tell({ leader: null });
-  }
-
-  /** Reports a lead that was held back, once the others have confirmed it. */
-  #confirmLead(): void {
-    const { doubted } = this.#revival;
-    if (doubted === null || this.#parts.findLeadership().epoch !== doubted.epoch) return;
-    if (this.review(doubted).leader !== null) this.#parts.tell(doubted);
   }
 }

@@ -240,14 +240,16 @@ describe("After a restore, with one clock that is an hour behind", () => {
     runners.skews.set(behind, -hourMs);
     await runners.start(behind, all);
     runners.pass(20);
-    // Alone, a process of Stoller's algorithm elects itself, and one of Paxos finds its lead in its storage.
-    const alone = name === "stoller" || name === "paxos" ? runners.reigns.length : count;
+    // Alone, a process of Stoller's algorithm elects itself.
+    const alone = name === "stoller" ? runners.reigns.length : count;
+    // With Paxos, it can continue the lead that it finds in its storage.
+    const revived = name === "paxos" && runners.reigns[0]!.leader === behind ? [listEpochs()[0]] : [];
     for (const self of all.filter((other) => other !== behind)) {
       await runners.start(self, all);
       runners.pass(30);
     }
     expect(runners.leaders).toHaveLength(1);
-    expect(listEpochs(alone).filter((epoch) => epoch <= findHighest(count))).toEqual([]);
+    expect(listEpochs(alone).filter((epoch) => epoch <= findHighest(count))).toEqual(revived);
     expect(listEpochs().at(-1)).toBeGreaterThan(findHighest(count));
   });
 
@@ -335,6 +337,27 @@ describe("A runner", () => {
     expect(onLeader).not.toHaveBeenCalled();
     runners.pass(0.2);
     expect(onLeader.mock.calls).toEqual([[{ leader: null, epoch: epochAt(startMs + 4_090) }]]);
+  });
+
+  test.each([{}, { firstEpoch: 0 }])("of paxos does not lead again beside its successor, with %j", async (options) => {
+    deployed = deployRunners("paxos");
+    await startAll(options);
+    for (let round = 0; round < 3; round++) await replaceLeader(options);
+    expect(listEpochs()).toEqual([0, 1, 2, 3].map((round) => listEpochs()[0]! + round));
+  });
+
+  test("of paxos continues its lead once the others answer, although its first greetings are lost", async () => {
+    const runners = deployRunners("paxos");
+    deployed = runners;
+    await startAll({ firstEpoch: 0 });
+    const [reign] = runners.reigns;
+    runners.loses = (_from, to) => to === reign!.leader;
+    await runners.start(reign!.leader, all, { firstEpoch: 0 });
+    runners.pass(2);
+    expect(runners.leaders).toEqual([]);
+    runners.loses = () => false;
+    runners.pass(2);
+    expect([runners.leaders, runners.reigns]).toEqual([[reign!.leader], [reign, reign]]);
   });
 
   test("of stoller gives each leader a higher epoch, also without a clock", async () => {

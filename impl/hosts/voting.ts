@@ -1,8 +1,8 @@
 /** Whose votes elect a leader. That depends on the list of processes, and on the parameters of some algorithms. */
-import type { HostRequirements } from "../../../spec/host-requirements.ts";
-import { includesQuorum, type Quorums } from "../../../spec/quorum-system.ts";
-import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { findTraits } from "../../algorithms/requirements.ts";
+import type { HostRequirements } from "../../spec/host-requirements.ts";
+import { includesQuorum, type Quorums } from "../../spec/quorum-system.ts";
+import type { ProcessId } from "../../spec/vocabulary.ts";
+import { findTraits } from "../algorithms/requirements.ts";
 
 export interface Voting {
   /** In ascending order. */
