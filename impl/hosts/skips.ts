@@ -23,8 +23,9 @@
  * epoch 9001.
  *
  * A process that skips later than the others is ahead of their leader. With Omni-Paxos, ZooKeeper and Stoller's algorithm,
- * it does not depose that leader. So it tells the others its epoch, and such a leader boots again. A runner of 0.6.0 would
- * not. The first two algorithms would not follow it either, so with an empty storage they ask, and skip nothing beside one.
+ * it does not depose that leader. So it tells the others its epoch, and such a leader boots again. In a rolling
+ * upgrade, a runner whose letters have no floor would not. With the first two algorithms, the process would not follow
+ * that leader either. So a runner with an empty storage asks first, and skips nothing beside such a runner.
  */
 import type { Leadership } from "../../spec/protocol.ts";
 import { isQuorum } from "../../spec/quorum.ts";
@@ -48,7 +49,7 @@ interface Setup {
 
 /** What a process says about itself when it meets another. */
 export interface Standing {
-  /** `null` if it has none, and 0 if it does not skip after a stop of all. Absent in 0.6.0. */
+  /** `null` if it has none, and 0 if it does not skip after a stop of all. Absent if it does not know of floors. */
   readonly floor?: number | null;
   /** The latest epoch that it knows. */
   readonly epoch?: number | null;

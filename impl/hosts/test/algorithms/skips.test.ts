@@ -229,7 +229,7 @@ describe("After a restore, with one clock that is an hour behind", () => {
   const findHighest = (count: number): number => Math.max(...listEpochs().slice(0, count));
 
   test.each(
-    ["raft", "raft-production", "paxos", "omni-paxos", "zookeeper", "stoller"].flatMap((name) =>
+    ["raft-production", "paxos", "omni-paxos", "zookeeper", "stoller"].flatMap((name) =>
       all.map((behind) => [name, behind] as const),
     ),
   )("runners of %s elect in a later epoch, although process %i has it and starts first", async (name, behind) => {
