@@ -61,3 +61,18 @@ test("Two voters that omit each other do not pass the lead back and forth", asyn
   expect(fleet.leaders).toHaveLength(1);
   expect(fleet.epochs.length).toBeLessThanOrEqual(before + 1);
 });
+
+test("If the leader cannot hand over, it is enough to restart the removed processes with mayLead: false", async () => {
+  const fleet = new Fleet();
+  const parameters = { transfer: false };
+  fleet.windDownMs = 0;
+  await fleet.start(three, three, { parameters });
+  await fleet.whenReady(three);
+  await fleet.stop(1);
+  await fleet.expectSettled(three);
+  await fleet.start([1], [1], { parameters });
+  await advance(3_000);
+  expect(fleet.at(1).isReady).toBe(false);
+  await fleet.roll([2, 3], three, { parameters, mayLead: false });
+  await fleet.expectSettled([1]);
+});
