@@ -73,8 +73,8 @@ export class EarlyEnd extends HostError {
 
 /** The error for a statement that would commit a fenced transaction too early. */
 export class RefusedCommit extends HostError {
-  constructor(effect: Effect, options?: ErrorOptions) {
-    super("transaction", describeRefusedCommit(effect), options);
+  constructor(effect: Effect) {
+    super("transaction", describeRefusedCommit(effect));
   }
 }
 
@@ -85,7 +85,7 @@ function describeRefusedCommit(effect: Effect): string {
   }
   if (effect === "implicit") {
     const cause = "a statement was refused, since MySQL may commit the fenced transaction before it";
-    return `${cause}\nOnly read and change rows there: use delete instead of truncate. Change or lock tables outside of the transaction. A procedure must neither commit nor roll back, also in a handler of errors.`;
+    return `${cause}\nOnly read and change rows there: use delete instead of truncate. Change or lock tables outside of the transaction.`;
   }
   const cause = "a statement was refused, since it would end the fenced transaction inside the work";
   return `${cause}\nDo not begin or end a transaction there, as Drizzle's tx.transaction does inside fence.transaction. Use a savepoint, or call fence.protect inside your own transaction.`;

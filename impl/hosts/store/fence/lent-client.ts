@@ -17,8 +17,6 @@ export interface Borders {
   readonly dialect: Dialect;
   /** The effects that cannot end the transaction. */
   readonly harmless: readonly Effect[];
-  /** Is sent in the place of the work's own rollback, which then waits until the work has ended. */
-  readonly insteadOfRollback?: string;
   begin(): Promise<void>;
   commit(): PromiseLike<unknown>;
   rollBack(): PromiseLike<unknown>;
@@ -50,7 +48,7 @@ type Judge = (effect: Effect) => HostError | undefined;
  * wrong for a method that gives `this` to the pool, which knows only the client itself.
  */
 function guard<Client extends object>(client: Client, judge: Judge, borders: Borders): Client {
-  const { dialect, insteadOfRollback, destroy } = borders;
+  const { dialect, destroy } = borders;
   return new Proxy(client, {
     get(_client, name) {
       // The pool would lend the open transaction to other code. The fence releases the connection itself.
@@ -66,10 +64,6 @@ function guard<Client extends object>(client: Client, judge: Judge, borders: Bor
         const effect = findEffect(senders.get(name) ?? readText(values[0]), dialect);
         const refusal = judge(effect);
         if (refusal !== undefined) return refuse(refusal, values.at(-1));
-        if (effect === "rollback" && insteadOfRollback !== undefined) {
-          const callbacks = values.filter((value) => typeof value === "function");
-          return Object(client).query(insteadOfRollback, ...callbacks);
-        }
         const send = (given: readonly unknown[]): unknown => Reflect.apply(member, client, given);
         if (name !== "prepare") return send(values);
         return prepareGuarded(send, values, (statement) => guard(statement, judge, borders));

@@ -1,7 +1,6 @@
 /** What the errors of MySQL and MariaDB mean for a fence. */
 import { HostError } from "../../portable/error.ts";
 import { isWritable, numberOfError, oldPrimaryErrors, readOnlyErrors } from "../adapters/mysql/mysql-connection.ts";
-import { EarlyEnd, RefusedCommit } from "./database.ts";
 import type { Run } from "./row.ts";
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
@@ -14,25 +13,13 @@ export const errors = {
   lockWait: 1205,
   deadlock: 1213,
   noSavepoint: 1305,
-  refusedInXa: 1399,
   readOnly: 1792,
   notCertified: 3101,
 } as const;
 
-/** The client's error, if it has one of these numbers. Drizzle has that error in `cause`, Sequelize in `parent`. */
-function findNumbered(error: unknown, numbers: readonly number[]): Error | undefined {
-  return [error, Object(error).cause, Object(error).parent].find((each) => numbers.includes(numberOfError(each)));
-}
-
+/** Whether the client's error has one of these numbers. Drizzle has that error in `cause`, Sequelize in `parent`. */
 function hasNumber(error: unknown, numbers: readonly number[]): boolean {
-  return findNumbered(error, numbers) !== undefined;
-}
-
-/** Names the cause if a transaction of XA has refused a statement. After a deadlock, it refuses all writes. */
-export function explainXa(error: unknown): unknown {
-  const refusal = findNumbered(error, [errors.refusedInXa]);
-  if (refusal === undefined) return error;
-  return refusal.message.includes("ROLLBACK ONLY") ? new EarlyEnd() : new RefusedCommit("implicit", { cause: error });
+  return [error, Object(error).cause, Object(error).parent].some((each) => numbers.includes(numberOfError(each)));
 }
 
 /** Returns `false` if the statement fails with this number. */

@@ -61,18 +61,14 @@ const restart: readonly string[] = [
   "start transaction read write",
 ];
 
-/** @returns the row, and whether the fence's own transactions use XA on its server */
-export function openMysqlRow(
-  lend: Lend,
-  place: RowPlace,
-): Promise<{ readonly row: FenceRow; readonly usesXa: boolean }> {
+export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
   return lend(async (run) => {
-    const [readOnly, isMariadb] = await selectMarked(run, select("@@read_only, 0 /*M! + 1 */"));
+    const [readOnly] = await selectMarked(run, select("@@read_only"));
     checkPrimary(readOnly!);
     if (place.isReadOnly) await checkReadOnly(run);
     const table = await findOrCreateTable(run, place);
     const cluster = await findCluster(run);
-    return { row: new MysqlRow(lend, table, place, cluster), usesXa: isMariadb === "1" && cluster === null };
+    return new MysqlRow(lend, table, place, cluster);
   });
 }
 

@@ -5,9 +5,9 @@ import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
 import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
-import { explainXa, isOfOldPrimary } from "./mysql-errors.ts";
+import { isOfOldPrimary } from "./mysql-errors.ts";
 import { type Lend, openMysqlRow, rollback } from "./mysql-row.ts";
-import { createPlainBorders, createXaBorders, listHarmless } from "./mysql-transaction.ts";
+import { createBorders, listHarmless } from "./mysql-transaction.ts";
 import type { RowPlace } from "./row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { limitStatements } from "./time-limit.ts";
@@ -158,17 +158,12 @@ export function overMysql2(pool: Mysql2Pool, options: RowPlace): Database {
   const lendForRaising: Lend = (use) =>
     lendOnce(use).catch((error: unknown) => (isOfOldPrimary(error) ? lendOnce(use) : Promise.reject(error)));
   const core = findCorePool(pool)!;
-  let usesXa = false;
   return {
-    async openRow(place) {
-      const opened = await openMysqlRow(lendForRaising, place);
-      usesXa = opened.usesXa;
-      return opened.row;
-    },
+    openRow: (place) => openMysqlRow(lendForRaising, place),
     raiseBeside(place, epoch, signal) {
       return lendSpare(core, createConnector(core, spareMarker, 1), signal, async (connection) => {
         const lendThis: Lend = (use) => use((statement) => query(connection, statement));
-        const { row } = await openMysqlRow(lendThis, place);
+        const row = await openMysqlRow(lendThis, place);
         return row.tryToRaise(epoch, true);
       });
     },
@@ -181,10 +176,9 @@ export function overMysql2(pool: Mysql2Pool, options: RowPlace): Database {
     transact(isolation, body) {
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
       return lend({ autocommit: 0 }, (run, discard, connection) => {
-        const borders = (usesXa ? createXaBorders : createPlainBorders)(run, isolation, options);
+        const borders = createBorders(run, isolation, options);
         const destroy = (): void => close(connection.connection, byWork);
-        const outcome = transactOn(connection, run, { ...borders, destroy }, body, discard);
-        return outcome.catch((error: unknown) => Promise.reject(explainXa(error)));
+        return transactOn(connection, run, { ...borders, destroy }, body, discard);
       });
     },
   };

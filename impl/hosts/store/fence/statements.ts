@@ -3,8 +3,8 @@
  *
  * - PostgreSQL runs the statements after a `rollback` by themselves. Only a few statements end a transaction there, and
  *   a procedure cannot. So all others pass.
- * - MySQL commits before many kinds of statements, unless the transaction is one of XA. A query builder begins none, and
- *   `mysql-transaction.ts` says where the fence cannot. So only the statements that are known not to commit pass there.
+ * - MySQL commits before many kinds of statements, and `mysql-transaction.ts` says why XA is no remedy. So only the
+ *   statements that are known not to commit pass there.
  */
 import { type Dialect, splitStatements } from "./sql-tokens.ts";
 

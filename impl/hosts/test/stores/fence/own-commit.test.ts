@@ -125,7 +125,8 @@ describe.skipIf(isPassedOver)("A fenced transaction", () => {
   });
 
   test.each([
-    ["MariaDB", "transaction", false, "done"],
+    ["MariaDB", "transaction", false, "transaction"],
+    ["MariaDB", "transaction", true, "done"],
     ["MariaDB", "protect", false, "transaction"],
     ["MariaDB", "protect", true, "done"],
     ["MySQL", "transaction", false, "transaction"],
@@ -137,6 +138,15 @@ describe.skipIf(isPassedOver)("A fenced transaction", () => {
     const work = (client: Client) => ask(client, `call ${name}()`);
     const outcome = await findCode(method === "protect" ? protect(pool, fence, work) : fence.transaction(work));
     expect([outcome, await read()]).toEqual([code, code === "done" ? 1 : 0]);
+  });
+
+  test.each(["MySQL", "MariaDB"] as const)("commits nothing of a procedure that rolls back in %s", async (place) => {
+    const { ask, pool, name, read } = await setUp(place, mysql2("mysql2/promise"));
+    const handler = "declare continue handler for sqlexception set @failed = 1";
+    await ask(pool, `create procedure ${name}() begin ${handler}; update ${name} set total = 1; rollback; end`);
+    const fence = await raiseFence(pool, name, { epoch: 1 }, { allowCommitsInProcedures: true });
+    const outcome = await findCode(fence.transaction((client) => ask(client, `call ${name}()`)));
+    expect([outcome, await read()]).toEqual(["transaction", 0]);
   });
 
   test.each(["MySQL", "MariaDB"] as const)("refuses a truncate that mysql2 prepares in %s", async (place) => {

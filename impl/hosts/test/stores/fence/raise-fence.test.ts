@@ -341,8 +341,8 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       const fence = await raiseFence(await open({}, proxy.port), name, { epoch: 1 });
       const outcome = fence.transaction(async (client) => {
         await add(client);
-        // One request asks whether the transaction is still open, one for `read_only`, and one is `xa end`.
-        const beforeCommit = { PostgreSQL: 1, PgBouncer: 1, MySQL: 2, MariaDB: 3 }[place];
+        // One request asks whether the transaction is still open, and one for `read_only`.
+        const beforeCommit = { PostgreSQL: 1, PgBouncer: 1, MySQL: 2, MariaDB: 2 }[place];
         void proxy.pauseAfter(beforeCommit).then(() => proxy.close());
       });
       expect(await findCode(outcome)).toBe("commit-unknown");

@@ -153,7 +153,7 @@ describe.skipIf(isPassedOver).each([
         const lent = await Object(pool).getConnection();
         const query = lent.query.bind(lent);
         lent.query = async (statement: string) => {
-          if (/^(xa )?commit/.test(statement)) await demote();
+          if (statement === "commit") await demote();
           return query(statement);
         };
         vi.spyOn(Object(pool), "getConnection").mockResolvedValueOnce(lent);
