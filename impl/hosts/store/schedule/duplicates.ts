@@ -53,6 +53,6 @@ export class DuplicateWatch {
 function describeDuplicate(name: string): HostError {
   const cause = `this process already runs the job ${JSON.stringify(name)} over the same store, and each slot would go to only one of the two`;
   const remedy =
-    "Give each job its own name. Before a hot reload, abort the signal of the first call. For replicas of one job in a test, give allowSplitSlots: true.";
+    "Give each job its own name. Before a hot reload, abort the signal of the first call. For replicas of one job in a test, or for two copies of one database, give allowSplitSlots: true.";
   return new HostError("option", `runOnSchedule: ${cause}\n${remedy}`);
 }
