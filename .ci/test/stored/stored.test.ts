@@ -101,6 +101,7 @@ test("a tab finds the register as it was: its numbers, who leads, and until when
   await vi.advanceTimersByTimeAsync(500);
   expect(errors).toEqual([]);
   expect({ id: tab.id, leader: tab.leader, reign: tab.reign }).toEqual({ id: 4, leader: 3, reign: null });
+  expect(tab.leadership.epoch).toBe(2);
   // The lease of tab 3 had one second left of two minutes: soon the next epoch begins.
   await vi.advanceTimersByTimeAsync(5000);
   expect(errors).toEqual([]);
