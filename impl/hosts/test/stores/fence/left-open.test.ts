@@ -62,7 +62,7 @@ describe.skipIf(isPassedOver)("A transaction that was left open", () => {
       const fence = await raiseFence(await open({ size: 1 }, proxy.port), name, { epoch: 1 });
       const before = proxy.roundTrips;
       await fence.transaction(() => {});
-      expect(proxy.roundTrips - before).toBe({ PostgreSQL: 4, PgBouncer: 4, MySQL: 9, MariaDB: 10 }[place]);
+      expect(proxy.roundTrips - before).toBe({ PostgreSQL: 4, PgBouncer: 4, MySQL: 9, MariaDB: 9 }[place]);
     });
   });
 
