@@ -7,20 +7,24 @@ import type { Store, StoredRecord } from "../store.ts";
 
 interface Schedule {
   readonly name: string;
-  readonly place: SharedPlace;
   /** The epoch and the version of the record that it has seen last. */
   seen: string | null;
   refuse(): void;
 }
 
-/** The schedules of this process, the oldest first. A hot reload may also load this module again. */
-const running = shareWithCopies("runningSchedules", new Set<Schedule>());
+/**
+ * The names of the schedules over each adapter. A hot reload may also load this module again. The map is weak, since a
+ * test that simulates crashes drops thousands of schedules without closing them.
+ */
+const namesByStore = shareWithCopies("scheduleNamesByStore", new WeakMap<Store, Set<string>>());
+
+/** The schedules over our own adapters, the oldest first. Another may count its versions from 1, so that records look alike. */
+const comparable = shareWithCopies("comparableSchedules", new Set<Schedule>());
 
 /** One schedule, from its start until it is closed. */
 export class DuplicateWatch {
   readonly #own: Schedule;
-  /** A program's own adapter may count its versions from 1, so that two records look alike. */
-  readonly #comparesRecords: boolean;
+  readonly #place: SharedPlace;
 
   /**
    * @param refuse - is called if the record shows that an older schedule has the same store
@@ -28,25 +32,26 @@ export class DuplicateWatch {
    */
   constructor(store: Store, name: string, refuse: (error: HostError) => void) {
     const sharedPlace = findSharedPlace(store, locateJob(name));
-    const place = sharedPlace ?? { store, name };
-    const isTaken = [...running].some((other) => other.place.store === place.store && other.place.name === place.name);
-    if (isTaken) throw describeDuplicate(name);
-    this.#comparesRecords = sharedPlace !== null;
-    this.#own = { name, place, seen: null, refuse: () => refuse(describeDuplicate(name)) };
-    running.add(this.#own);
+    this.#place = sharedPlace ?? { store, name };
+    const names = namesByStore.get(this.#place.store) ?? new Set();
+    if (names.has(this.#place.name)) throw describeDuplicate(name);
+    namesByStore.set(this.#place.store, names.add(this.#place.name));
+    this.#own = { name, seen: null, refuse: () => refuse(describeDuplicate(name)) };
+    if (sharedPlace !== null) comparable.add(this.#own);
   }
 
   /** Each of two modules may create a client, and so may a hot reload. Only the record then shows that the store is the same. */
   noteRecord({ epoch, version }: Pick<StoredRecord, "epoch" | "version">): void {
-    if (!this.#comparesRecords) return;
     const own = this.#own;
+    if (!comparable.has(own)) return;
     own.seen = `${epoch} ${version}`;
-    const [, ...younger] = [...running].filter(({ name, seen }) => name === own.name && seen === own.seen);
+    const [, ...younger] = [...comparable].filter(({ name, seen }) => name === own.name && seen === own.seen);
     for (const schedule of younger) schedule.refuse();
   }
 
   close(): void {
-    running.delete(this.#own);
+    namesByStore.get(this.#place.store)!.delete(this.#place.name);
+    comparable.delete(this.#own);
   }
 }
 
