@@ -27,7 +27,8 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
   beforeAll(async () => {
     server = await startPostgres();
     await sql(`create user blue superuser; create user green superuser; create schema blue; create schema green;
-      create schema acme; create schema "A.""b"`);
+      create schema acme; create schema "A.""b"; create schema shop; create table shop.orders ();
+      create schema extensions; create table extensions.places (); alter extension plpgsql add table extensions.places`);
   });
   afterAll(() => server?.close());
 
@@ -58,29 +59,33 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
 
     test.each<[Login, string]>([
       [{}, "public"],
-      [{ path: '"$user",public,acme' }, "public"],
+      [{ path: '"$user",public,extensions' }, "public"],
+      [{ path: "public,gone" }, "public"],
       [{ path: "ACME" }, "acme"],
       [{ path: '"$user",acme' }, "acme"],
       [{ path: "pg_catalog,acme,pg_temp" }, "acme"],
       [{ path: '"A.""b"' }, 'A."b'],
       [{ user: "blue", path: "blue" }, "blue"],
-      [{ user: "blue", path: "public,blue" }, "public"],
+      [{ user: "blue", path: "public" }, "public"],
     ])("needs no option with %j", async (login, schema) => {
       const table = `Table ${tables++}`;
       expect(await runJob(table, login)).toMatchObject({ hasRun: true });
       expect(await listSchemas(table)).toBe(schema);
     });
 
-    test.each<Login>([{ user: "blue" }, { path: "acme,public" }, { path: "gone,public" }, { path: '"$user"' }])(
-      "is refused with %j",
-      async (login) => {
-        const table = `table_${tables++}`;
-        const message = expect.stringContaining(`\nGive table: "SCHEMA.${table}".`);
-        await expect(runJob(table, login)).rejects.toMatchObject({ code: "option", message });
-        expect(await listSchemas(table)).toBeNull();
-        expect(await runJob(`acme.${table}`, login)).toMatchObject({ hasRun: true });
-      },
-    );
+    test.each<Login>([
+      { user: "blue" },
+      { path: "acme,public" },
+      { path: "gone,public" },
+      { path: '"$user"' },
+      { path: "public,shop" },
+    ])("is refused with %j", async (login) => {
+      const table = `table_${tables++}`;
+      const message = expect.stringContaining(`\nGive table: "SCHEMA.${table}".`);
+      await expect(runJob(table, login)).rejects.toMatchObject({ code: "option", message });
+      expect(await listSchemas(table)).toBeNull();
+      expect(await runJob(`acme.${table}`, login)).toMatchObject({ hasRun: true });
+    });
 
     test("is refused although it exists, and the error says where the records are", async () => {
       const table = `table_${tables++}`;
@@ -91,10 +96,10 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
       await expect(runJob(table, { path: "acme,public" })).rejects.toThrow(`give table: "public.${table}"`);
     });
 
-    test("stays where it is, if that is behind public", async () => {
+    test("is refused if it is behind public, and the error names its place", async () => {
       const table = `table_${tables++}`;
       await runJob(`acme.${table}`, {});
-      expect(await runJob(table, { path: "public,acme" })).toEqual({ hasRun: false, reason: "done" });
+      await expect(runJob(table, { path: "public,acme" })).rejects.toThrow(`give table: "acme.${table}"`);
     });
   });
 

@@ -5,18 +5,22 @@
  * tenant. Those logins need one table, and tenants need one each. Only the user knows which it is. The setting decides,
  * since `current_schemas` leaves out the schemas that are missing, or that this login may not use.
  *
- * | search_path              | schema                                              |
- * |--------------------------|-----------------------------------------------------|
- * | `app`                    | `app`                                               |
- * | `public, extensions`     | `public`                                            |
- * | `"$user", public`        | `public`; ambiguous if the login has its own schema |
- * | `acme, public`           | ambiguous                                           |
+ * | search_path              | schema                                                         |
+ * |--------------------------|----------------------------------------------------------------|
+ * | `app`                    | `app`                                                          |
+ * | `public, extensions`     | `public`; ambiguous if a later schema has tables of a program  |
+ * | `"$user", public`        | `public`; ambiguous if the login has its own schema            |
+ * | `acme, public`           | ambiguous                                                      |
  */
 import { HostError } from "../../../portable/error.ts";
 
-/** An expression whose text has the setting, and the first of its schemas that this login can use. */
-export const searchPath: string =
-  "json_build_array(current_setting('search_path'), (select name from unnest(current_schemas(false)) as name where name !~ '^pg_' limit 1))::text";
+const firstUsable = "select name from unnest(current_schemas(false)) as name where name !~ '^pg_' limit 1";
+
+/** The tables on the path outside of `public`. Those of an extension, such as PostGIS, belong to no tenant. */
+const laterTables = `select 1 from pg_class as tables join pg_namespace as schemas on schemas.oid = tables.relnamespace where schemas.nspname = any (current_schemas(false)) and schemas.nspname !~ '^(pg_|public$)' and tables.relkind in ('r', 'p') and not exists (select 1 from pg_depend where classid = 'pg_class'::regclass and objid = tables.oid and deptype = 'e')`;
+
+/** An expression whose text has the setting, the first of its schemas that this login can use, and if later ones have tables. */
+export const searchPath: string = `json_build_array(current_setting('search_path'), (${firstUsable}), exists (${laterTables}))::text`;
 
 /** Entries of a `search_path` that name no fixed place for a program's tables. */
 const unfixed = ["$user", "pg_catalog", "pg_temp", ""];
@@ -30,10 +34,10 @@ const mostListed = 5;
  * @param answer - the value of {@link searchPath}
  */
 export function chooseSchema(answer: string): string | null {
-  const [setting, usable] = JSON.parse(answer) as [string, string | null];
+  const [setting, usable, hasLaterTables] = JSON.parse(answer) as [string, string | null, boolean];
   const [first, ...others] = new Set(splitPath(setting).filter((schema) => !unfixed.includes(schema)));
   if (first === undefined || (usable !== null && usable !== first)) return null;
-  return first === "public" || others.length === 0 ? first : null;
+  return others.length === 0 || (first === "public" && !hasLaterTables) ? first : null;
 }
 
 /** The names in a `search_path`. PostgreSQL reads the ASCII letters of those without quotes in lower case. */
@@ -72,7 +76,7 @@ export async function findSchema(
   const survey = row as Survey;
   const schema = chooseSchema(survey.path);
   if (schema === null) throw describeAmbiguity(table, survey);
-  return survey.found ?? schema;
+  return schema;
 }
 
 function describeAmbiguity(table: string, { path, found, others }: Survey): HostError {
