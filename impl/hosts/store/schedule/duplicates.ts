@@ -6,9 +6,8 @@ import { locateJob } from "../once/job-record.ts";
 import type { Store, StoredRecord } from "../store.ts";
 
 interface Schedule {
-  readonly name: string;
-  /** The epoch and the version of the record that it has seen last. */
-  seen: string | null;
+  /** A schedule that was started later has a higher number. */
+  readonly number: number;
   refuse(): void;
 }
 
@@ -18,13 +17,18 @@ interface Schedule {
  */
 const namesByStore = shareWithCopies("scheduleNamesByStore", new WeakMap<Store, Set<string>>());
 
-/** The schedules over our own adapters, the oldest first. Another may count its versions from 1, so that records look alike. */
-const comparable = shareWithCopies("comparableSchedules", new Set<Schedule>());
+/** How many schedules this process has started, and which one has seen each version of a record last. */
+const all = shareWithCopies("schedules", { count: 0, byVersion: new Map<string, Schedule>() });
 
 /** One schedule, from its start until it is closed. */
 export class DuplicateWatch {
   readonly #own: Schedule;
+  readonly #name: string;
   readonly #place: SharedPlace;
+  /** A program's own adapter may count its versions from 1, so that two records look alike. */
+  #isComparable: boolean;
+  /** Its key in `byVersion`. */
+  #seen = "";
 
   /**
    * @param refuse - is called if the record shows that an older schedule has the same store
@@ -36,22 +40,32 @@ export class DuplicateWatch {
     const names = namesByStore.get(this.#place.store) ?? new Set();
     if (names.has(this.#place.name)) throw describeDuplicate(name);
     namesByStore.set(this.#place.store, names.add(this.#place.name));
-    this.#own = { name, seen: null, refuse: () => refuse(describeDuplicate(name)) };
-    if (sharedPlace !== null) comparable.add(this.#own);
+    all.count += 1;
+    this.#own = { number: all.count, refuse: () => refuse(describeDuplicate(name)) };
+    this.#name = name;
+    this.#isComparable = sharedPlace !== null;
   }
 
   /** Each of two modules may create a client, and so may a hot reload. Only the record then shows that the store is the same. */
   noteRecord({ epoch, version }: Pick<StoredRecord, "epoch" | "version">): void {
+    if (!this.#isComparable) return;
+    this.#forgetRecord();
+    this.#seen = JSON.stringify([this.#name, epoch, version]);
     const own = this.#own;
-    if (!comparable.has(own)) return;
-    own.seen = `${epoch} ${version}`;
-    const [, ...younger] = [...comparable].filter(({ name, seen }) => name === own.name && seen === own.seen);
-    for (const schedule of younger) schedule.refuse();
+    const other = all.byVersion.get(this.#seen) ?? own;
+    const [older, younger] = other.number < own.number ? [other, own] : [own, other];
+    all.byVersion.set(this.#seen, older);
+    if (younger !== older) younger.refuse();
   }
 
   close(): void {
     namesByStore.get(this.#place.store)!.delete(this.#place.name);
-    comparable.delete(this.#own);
+    this.#isComparable = false;
+    this.#forgetRecord();
+  }
+
+  #forgetRecord(): void {
+    if (all.byVersion.get(this.#seen) === this.#own) all.byVersion.delete(this.#seen);
   }
 }
 
