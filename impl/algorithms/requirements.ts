@@ -120,6 +120,8 @@ export interface Traits {
   readonly hasRounds?: true;
   /** Present if its leader steps down without a majority. */
   readonly startRule?: StartRule;
+  /** Whether a leader without a majority steps down before the others elect another, if all have the same tick. */
+  stepsDownFirst?(parameters: Readonly<Record<string, unknown>>): boolean;
   /** Where it stores its epochs, for a host that has no model. */
   readonly epochs?: StoredEpochs;
   /** A stored field that says how recent the log is. A skip to a later epoch leaves it as it is. */
@@ -181,6 +183,7 @@ const traits: Readonly<Record<string, Traits>> = {
     canAbstain: true,
     offersPreVotes: true,
     hasLearners: true,
+    stepsDownFirst: ({ checkQuorum }) => checkQuorum !== false,
     startRule: {
       timer: "quorum",
       // To answer several candidates at once would split the vote. A successor that the leader has chosen need not wait.

@@ -38,11 +38,11 @@ async function prepareCluster(size: number, shared: object) {
 
 test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model] as const))(
   "%s mixes ticks only if it claims one leader without clocks, and only refuses if it does so in a partition",
-  (name, { claims }) => {
+  (name, { claims, parameters }) => {
     const main = claims.filter((claim) => [atMostOneLeads().name, oneLeaderPerEpoch().name].includes(claim.name));
     const isSafe = (...hazards: readonly ("asynchrony" | "fast clock" | "partition")[]): boolean =>
       main.some((claim) => isClaimed(claim, { hazards, times: 2 }));
-    const policy = chooseTickPolicy(requirementsByName[name]!);
+    const policy = chooseTickPolicy(requirementsByName[name]!, parameters);
     if (policy === "together") expect(isSafe("asynchrony", "fast clock")).toBe(true);
     else if (policy === "refuse")
       expect(main.every((claim) => isClaimed(claim, { hazards: ["partition"], times: 1 }))).toBe(true);
@@ -56,12 +56,16 @@ test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model
 test("Raft with lease reads relies on time, and so may a user's protocol", () => {
   const { protocol } = registry["raft-production"]!.model;
   const cluster = { self: 1, processes: [1], parameters: { priority: {}, leaderLease: true } };
-  expect(chooseTickPolicy(findRequirements({ protocol }, cluster))).toBe("refuse");
-  expect(chooseTickPolicy(findRequirements({ protocol: { ...protocol, name: "mine" } }, cluster))).toBe("withdraw");
+  expect(chooseTickPolicy(findRequirements({ protocol }, cluster), { checkQuorum: false })).toBe("refuse");
+  expect(chooseTickPolicy(findRequirements({ protocol: { ...protocol, name: "mine" } }, cluster), {})).toBe("withdraw");
 });
 
-test("Raft elects a leader with different ticks", async () => {
-  const { start, errors } = await prepareCluster(2, {});
+test("Without check-quorum, a refusal would leave the old leader leading, so Raft mixes ticks", () => {
+  expect(chooseTickPolicy(requirementsByName["raft-production"]!, { checkQuorum: false })).toBe("together");
+});
+
+test("Plain Raft elects a leader with different ticks", async () => {
+  const { start, errors } = await prepareCluster(2, { algorithm: registry["raft"]!.model });
   const electors = [await start(1, 40), await start(2, 90)];
   await Promise.race(electors.map((elector) => elector.whenLeader()));
   expect([...errors.values()].flat().filter(({ code }) => code === "tick")).toEqual([]);

@@ -104,7 +104,7 @@ export class Member {
     const requirements = findRequirements(algorithm, first);
     this.#tickMs = tickMs;
     this.#requirements = requirements;
-    this.#ticks = new Ticks(this.#protocol.name, requirements, id, tickMs, names);
+    this.#ticks = new Ticks(this.#protocol.name, requirements, first, tickMs, names);
     const owner = { cluster, process: id, protocol: this.#protocol.name };
     this.#files = new Files(storage, createLog(errors.report), owner, names.of(id), {
       stalled: (error) => {
@@ -392,11 +392,7 @@ export class Member {
     const mismatch = this.#ticks.judge(this.#gate.incarnation, other, terms);
     if (mismatch?.withdraws) this.#gate.pause();
     if (mismatch?.error) this.#errors.report(mismatch.error);
-    if (mismatch !== null) return "other tick";
-    const refusal = this.#membership.judge(other, terms, hasDialled);
-    const risk = refusal === null ? this.#ticks.describeRisk(other.id, terms) : null;
-    if (risk !== null) this.#warnOnce(risk);
-    return refusal;
+    return mismatch === null ? this.#membership.judge(other, terms, hasDialled) : "other tick";
   }
 
   /** Another program has the number of this process. */

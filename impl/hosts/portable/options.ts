@@ -38,11 +38,11 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   readonly isMessage?: MessageTest<V>;
   /**
    * The time between two heartbeats, in milliseconds above 0. It must be several times as long as a message and a write
-   * take. Give all processes the same tick, and stop them all to change it.
+   * take. Give all processes the same tick, or they refuse each other.
    *
    * @remarks
-   * If the algorithm relies on time, processes with different ticks refuse each other. Except with a lease, the later
-   * of the two also stays out of the election while the earlier one answers.
+   * If the algorithm relies on time, as the default one does, processes with different ticks refuse each other. If it
+   * needs answers in time, the later of the two also stays out of the election while the earlier one answers.
    * A process that restarts with a shorter tick first waits for its longest timer at the old tick.
    * @defaultValue 250
    */

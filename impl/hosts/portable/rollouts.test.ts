@@ -191,19 +191,21 @@ test("With a raised firstEpoch, epochs rise after the removal of a majority, whi
   expect(warnings).toEqual([expect.stringContaining("stayed silent")]);
 });
 
-test("A leader with a longer tick overlaps with its successor for up to 3 of its ticks, and the host warns once", async () => {
-  await start([1], three, { tickMs: 600, firstEpoch: 0 }, 0);
-  await start([2, 3], three, { firstEpoch: 0 });
-  open.get(listLeaders()[0]!)!.ask({ type: "transfer", to: 1 });
-  await advance(2_000);
-  expect(listLeaders()).toEqual([1]);
-  open.get(1)!.cutOff([2, 3]);
-  await advance(3 * 600);
-  expect([mostLeaders, listLeaders().length, new Set(epochs).size]).toEqual([2, 1, epochs.length]);
-  open.get(1)!.cutOff([]);
-  await advance(2_000);
-  expect(warnings).toHaveLength(4);
-  expect(warnings).toContainEqual(expect.stringContaining("process 1 has a tick of 600 ms, and process 2 of 250 ms"));
+test.each([
+  ["agreed voters", 1_000, 250, {}],
+  ["agreed voters", 250, 1_000, {}],
+  ["a fixed list", 1_000, 250, fixed],
+])("With %s, a rolling change of the tick from %d to %d ms gives no two leaders", async (_, from, to, options) => {
+  common = options;
+  await start(three, three, { tickMs: from }, 30_000);
+  const [leader] = listLeaders();
+  const [first, second] = three.filter((id) => id !== leader);
+  await start([first!], three, { tickMs: to }, 15_000);
+  expect(errors).toContainEqual(expect.stringContaining(`has a tick of ${to} ms, and process ${leader} of ${from} ms`));
+  expect(listLeaders()).toEqual([leader]);
+  await start([second!], three, { tickMs: to }, 30_000);
+  await start([leader!], three, { tickMs: to }, 30_000);
+  expectOrderlyLeaders();
 });
 
 test.each([

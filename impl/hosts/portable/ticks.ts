@@ -1,8 +1,10 @@
 /**
  * Decides whether processes with different ticks take part in an election together. To an algorithm,
- * a shorter tick is a fast clock, so this depends on whether its safety relies on time.
+ * a shorter tick is a fast clock, so this depends on whether its safety relies on time. A leader that steps down
+ * without a majority relies on it too: with a longer tick, it would be replaced before it steps down.
  */
-import type { ProcessId } from "../../../spec/vocabulary.ts";
+import type { Cluster } from "../../../spec/vocabulary.ts";
+import { findTraits } from "../../algorithms/requirements.ts";
 import { type Requirements, reliesOnTime } from "../needs.ts";
 import type { Other } from "./connection.ts";
 import { HostError } from "./error.ts";
@@ -13,9 +15,10 @@ import type { Terms } from "./terms.ts";
  * What processes with different ticks do. They work together, or they refuse each other. If each side
  * could then elect a leader, one of them also withdraws. That includes the protocols of users.
  */
-export function chooseTickPolicy(requirements: Requirements): "together" | "refuse" | "withdraw" {
-  if (!reliesOnTime(requirements)) return "together";
-  return requirements.needs.includes("answers in time") ? "withdraw" : "refuse";
+export function chooseTickPolicy(requirements: Requirements, parameters: unknown): "together" | "refuse" | "withdraw" {
+  if (requirements.needs.includes("answers in time")) return "withdraw";
+  const stepsDown = findTraits(requirements).stepsDownFirst?.(Object(parameters)) === true;
+  return reliesOnTime(requirements) || stepsDown ? "refuse" : "together";
 }
 
 /** How often a process sends a sign of life. With a shorter beat, a busy program would look like one that has ended. */
@@ -40,9 +43,15 @@ export class Ticks {
   /** The last message about each other process. */
   readonly #reported: Map<number, string> = new Map();
 
-  constructor(protocol: string, requirements: Requirements, self: ProcessId, tickMs: number, names: Names) {
+  constructor(
+    protocol: string,
+    requirements: Requirements,
+    { self, parameters }: Cluster,
+    tickMs: number,
+    names: Names,
+  ) {
     this.#protocol = protocol;
-    this.#policy = chooseTickPolicy(requirements);
+    this.#policy = chooseTickPolicy(requirements, parameters);
     this.#self = names.of(self);
     this.#tickMs = tickMs;
     this.#names = names;
@@ -69,15 +78,5 @@ They do not talk to each other, since ${this.#protocol} could then have two lead
     this.#reported.set(other.id, message);
     const isLater = incarnation > other.incarnation;
     return { withdraws: this.#policy === "withdraw" && isLater, error: isNews ? new HostError("tick", message) : null };
-  }
-
-  /** The warning about a process that takes part with another tick; `null` if it has the same. */
-  describeRisk(other: ProcessId, { tickMs }: Terms): HostError | null {
-    if (tickMs === this.#tickMs) return null;
-    return new HostError(
-      "tick",
-      `process ${this.#self} has a tick of ${this.#tickMs} ms, and process ${this.#names.of(other)} of ${tickMs} ms
-A leader with the longer tick can be replaced before it steps down. Start all processes with the same tickMs.`,
-    );
   }
 }
