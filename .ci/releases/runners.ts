@@ -18,10 +18,16 @@ for (const [name, { model }] of Object.entries(registry)) {
   const { protocol } = model;
   const { lacks } = protocol.hostRequirements!({ self: 1, processes: all, parameters: model.parameters });
 
+  // The step of the changelog for runners that start without a storage beside those of the release.
+  const ifEmpty = ["omni-paxos", "zookeeper"].includes(name) ? { firstEpoch: 0 } : {};
+
   test(`${name} elects among runners of today and of version ${release}`, async () => {
     for (const upgraded of [[3], [1], [3, 2], [1, 2]]) {
       const runners = new Runners(protocol, startMs);
-      for (const self of all) await runners.start(self, all, {}, upgraded.includes(self) ? today : released);
+      for (const self of all) {
+        if (upgraded.includes(self)) await runners.start(self, all, ifEmpty, today);
+        else await runners.start(self, all, {}, released);
+      }
       runners.pass(45);
       assert.equal(runners.leaders.length, 1, `upgraded: ${upgraded}`);
       const complaints = runners.warnings.filter(({ code }) => code !== "algorithm");
@@ -65,7 +71,7 @@ for (const [name, { model }] of Object.entries(registry)) {
     for (const self of [...all].sort()) {
       await runners.stop(self);
       runners.disks.delete(self);
-      await runners.start(self, all, {}, today);
+      await runners.start(self, all, ifEmpty, today);
       runners.pass(60);
       assert.equal(runners.leaders.length, 1, `replaced: ${self}`);
       assert.equal(runners.findLeaderOf(self), runners.leaders[0], `replaced: ${self}`);

@@ -23,16 +23,15 @@
  * epoch 9001.
  *
  * A process that skips later than the others is ahead of their leader. With Omni-Paxos, ZooKeeper and Stoller's algorithm,
- * it does not depose that leader. So it tells the others its epoch, and such a leader boots again. In a rolling
- * upgrade, a runner whose letters have no floor would not. With the first two algorithms, the process would not follow
- * that leader either. So a runner with an empty storage asks first, and skips nothing beside such a runner.
+ * it does not depose that leader. So it tells the others its epoch, and such a leader boots again.
  */
 import type { Leadership } from "../../spec/protocol.ts";
 import { isQuorum } from "../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../spec/vocabulary.ts";
 import { findTraits } from "../algorithms/requirements.ts";
+import type { ReadClock } from "./clock-epochs.ts";
 import { HostError } from "./error.ts";
-import { raised, type Skipping } from "./first-epoch.ts";
+import { listEpochs, raised, type Skipping } from "./first-epoch.ts";
 import type { Requirements } from "./needs.ts";
 
 /** What the decision depends on. */
@@ -41,10 +40,7 @@ interface Setup {
   readonly cluster: Cluster;
   readonly requirements: Requirements;
   readonly firstEpoch: number | undefined;
-  /** The epoch of the clock; 0 if it does not show the date. */
-  readClock(): number;
-  /** Whether a process that shows no floor at all also ignores the skips of others. */
-  readonly mayBeIgnored: boolean;
+  readonly readClock: ReadClock;
 }
 
 /** What a process says about itself when it meets another. */
@@ -63,15 +59,11 @@ export class Skips {
   readonly #joinsNoEarlier: boolean;
   /** The processes whose floor is known, including this one. */
   readonly #met: Set<ProcessId>;
-  /** Whether a skip at the first boot could leave this process without a leader. */
-  readonly #risksIsolation: boolean;
-  /** The epoch of the clock at the start; 0 if it does not count. */
-  readonly #start: number;
+  /** The epoch of the clock at the start; `null` until it is needed. */
+  #start: number | null = null;
   #floor: number | null;
   /** The leader that the last boot has found in its storage. */
   #stored: Leadership = { leader: null };
-  /** Whether it has met a process that would leave it without a leader after a skip. */
-  #isIgnored = false;
   /** The epoch to which another process has skipped, if this one has to follow. */
   #least = 0;
   /** Whether another process has shown that the stored state is not the last that this one wrote. */
@@ -89,9 +81,7 @@ export class Skips {
     const maySkip = traits.epochs !== undefined || algorithm.hostEpochs !== undefined;
     const isOfUse = !lacks.includes("rising epochs") && !lacks.includes("restart of all");
     const followsClock = firstEpoch === undefined && maySkip && isOfUse;
-    this.#start = followsClock ? setup.readClock() : 0;
     this.#floor = followsClock ? null : 0;
-    this.#risksIsolation = setup.mayBeIgnored && (this.#hasRounds || this.#joinsNoEarlier) && this.#start > 0;
   }
 
   get terms(): Pick<Standing, "floor"> {
@@ -112,7 +102,6 @@ export class Skips {
     const { cluster, requirements } = this.#setup;
     this.#met.add(other);
     if (floor !== null) this.#lowerFloor(floor ?? 0);
-    if (floor === undefined && this.#risksIsolation) this.#isIgnored = true;
     // The first process of a lease stores each epoch before any other learns of it. Only its storage counts.
     const keepsAll = requirements.needs.includes("first process") && cluster.self === cluster.processes[0];
     if (!keepsAll || stored === undefined) return;
@@ -130,9 +119,8 @@ export class Skips {
   /** Whether a boot would skip, and more answers could prevent that. For the floor, they seldom do after a majority. */
   mustAsk(stored: unknown): boolean {
     const { algorithm, cluster } = this.#setup;
-    if (stored === undefined) return this.#risksIsolation && !this.#isIgnored && this.unmet.length > 0;
-    if (this.#hasMetMajority) return false;
-    return raised(algorithm, cluster, stored, this.#floor ?? this.#start) !== stored;
+    if (stored === undefined || this.#hasMetMajority) return false;
+    return raised(algorithm, cluster, stored, this.#findFloorOrStart(stored)) !== stored;
   }
 
   /**
@@ -188,16 +176,27 @@ export class Skips {
 
   #findUsualEpoch(stored: unknown): number {
     const mayHaveForgotten = stored === undefined || this.#isRestored;
-    const byClock = mayHaveForgotten && !this.#isIgnored ? this.#setup.readClock() : 0;
-    return Math.max(byClock, this.#floor ?? this.#start);
+    return Math.max(mayHaveForgotten ? this.#readClock(stored) : 0, this.#findFloorOrStart(stored));
+  }
+
+  #findFloorOrStart(stored: unknown): number {
+    if (this.#floor !== null) return this.#floor;
+    this.#start ??= this.#readClock(stored);
+    return this.#start;
+  }
+
+  #readClock(stored: unknown): number {
+    const { algorithm, cluster, readClock } = this.#setup;
+    const known = stored === undefined || !algorithm.epochs ? [] : listEpochs(algorithm.epochs, cluster, stored);
+    return readClock(Math.max(0, ...known));
   }
 
   /** Only the clock or the user knows how far the processes of the old list have come. */
   #findEpochAfterChange(durable: unknown): number {
-    const { algorithm, firstEpoch, readClock } = this.#setup;
+    const { algorithm, firstEpoch } = this.#setup;
     const stored = algorithm.epochs?.durable === undefined ? undefined : this.#findLeadership(durable).epoch;
-    if (stored === undefined) return firstEpoch ?? readClock();
-    if (firstEpoch === undefined) return Math.max(readClock(), stored + 1);
+    if (stored === undefined) return firstEpoch ?? this.#readClock(durable);
+    if (firstEpoch === undefined) return Math.max(this.#readClock(durable), stored + 1);
     if (firstEpoch > stored) return firstEpoch;
     throw new HostError(
       "option",

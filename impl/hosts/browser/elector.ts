@@ -3,7 +3,6 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
 import type { Announcer } from "../announcer.ts";
-import { watchClock } from "../clock-epochs.ts";
 import { Closable } from "../closable.ts";
 import { HostError, markPassing } from "../error.ts";
 import { findProtocolMistake } from "../given-algorithm.ts";
@@ -98,8 +97,6 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
     this.#options = { ...options, onError: this.#meter.count(options.onError) };
     this.#complain = this.#meter.count(complain);
     const { algorithm, tickMs, grace, onError, onWarning } = this.#options;
-    // The register reads the clock in its transactions, where it cannot warn.
-    watchClock(browserTime, onWarning)();
     this.#lifecycle = new Lifecycle({
       self: me,
       meter: this.#meter,

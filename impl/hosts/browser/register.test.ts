@@ -55,6 +55,11 @@ describe("The grantor in a record", () => {
     expect(later(register, 3, ask, Date.UTC(2099, 0)).answers).toEqual([{ type: "granted", epoch: epoch + 1 }]);
   });
 
+  test("follows a right clock beyond 2036", () => {
+    const [created, at] = [Date.UTC(2040, 0), Date.UTC(2041, 0)];
+    expect(later(emptyRegister(lease, created), 2, ask, at).answers).toEqual([{ type: "granted", epoch: epochAt(at) }]);
+  });
+
   test("grants a lease that was given back at once", () => {
     const { register } = later(empty, 2, ask, 5000);
     const resigned = later(register, 2, { type: "resign", epoch: 1 }, 5001);

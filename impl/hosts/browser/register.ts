@@ -47,7 +47,7 @@ export interface Errand {
  * @param at - in milliseconds since 1970
  */
 export function emptyRegister(protocol: Protocol<Lease>, at: number): Register {
-  const durable = raised({ protocol, epochs: leaseEpochs }, grantor, undefined, findLeastEpoch(at));
+  const durable = raised({ protocol, epochs: leaseEpochs }, grantor, undefined, findLeastEpoch(at, 0));
   const [hosted, ...commands] =
     durable === undefined ? boot(protocol, grantor, 1) : boot(protocol, grantor, 1, durable);
   return commands.reduce<Register>((register, command) => carriedOut(protocol, register, command, 0, 1).register, {
@@ -71,7 +71,7 @@ export function attend(protocol: Protocol<Lease>, before: Register, errand: Erra
   const counted = handle(protocol, before, errand);
   const grant = counted.answers.find((answer) => answer.type === "granted");
   if (errand.message.type !== "ask" || grant === undefined) return counted;
-  const by = findLeastEpoch(errand.at) - grant.epoch;
+  const by = findLeastEpoch(errand.at, grant.epoch) - grant.epoch;
   if (by <= 0) return counted;
   const state = leaseEpochs.state(before.hosted.state, (epoch) => epoch + by, grantor.processes.length);
   return handle(protocol, { ...before, hosted: { ...before.hosted, state } }, errand);

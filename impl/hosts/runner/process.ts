@@ -32,8 +32,7 @@ export class RunningProcess {
   readonly #admission: Admission;
   readonly #premises: Premises;
   readonly #revival: Revival;
-  /** It reads the clock, so it is made at the start, where a failure of the clock stops the process. */
-  #skips!: Skips;
+  readonly #skips: Skips;
   /** The algorithm; `null` while the storage loads, and while the process waits for others. */
   #runner: Runner<Vocabulary> | null = null;
   /** `null` unless the process waits for others: see `admission.ts` and `../skips.ts`. */
@@ -59,9 +58,13 @@ export class RunningProcess {
     this.#disk = new Disk(settings);
     this.#post = new Post(settings, (letter) => this.#enqueue(() => this.#answerStranger(letter)));
     this.#admission = new Admission(settings);
-    const { self, processes, parameters } = settings.cluster;
-    this.#revival = new Revival(self, findVoting(settings.requirements, processes, parameters));
-    this.#premises = new Premises(self, settings.requirements, {
+    const { protocol, epochs, hostEpochs, cluster, requirements, firstEpoch, clock, onWarning } = settings;
+    const { self, processes, parameters } = cluster;
+    const readClock = watchClock({ wallMs: () => clock.now() }, (warning) => warn(onWarning, warning));
+    const algorithm = { protocol, epochs, hostEpochs };
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock });
+    this.#revival = new Revival(self, findVoting(requirements, processes, parameters));
+    this.#premises = new Premises(self, requirements, {
       // A runner never resigns.
       rest: () => () => {},
       tell: (leadership) => void this.#tell(this.#revival.judge(leadership)),
@@ -111,10 +114,6 @@ export class RunningProcess {
     this.#durable = stored?.durable;
     this.#admission.restore(stored);
     this.#reincarnate(stored?.incarnation ?? 0);
-    const { protocol, epochs, hostEpochs, cluster, requirements, firstEpoch, clock, onWarning } = this.#settings;
-    const readClock = watchClock({ wallMs: () => clock.now() }, (warning) => warn(onWarning, warning));
-    const algorithm = { protocol, epochs, hostEpochs };
-    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock, mayBeIgnored: true });
     this.#premises.hear(stored?.highestEpoch ?? 0);
     this.#startOrWait();
   }

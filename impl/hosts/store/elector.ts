@@ -9,7 +9,7 @@ import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { recordLease } from "../../algorithms/record-lease/record-lease.ts";
 import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
-import { watchClock } from "../clock-epochs.ts";
+import { type ReadClock, watchClock } from "../clock-epochs.ts";
 import { Closable } from "../closable.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
@@ -45,7 +45,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
   readonly #clock = new Clock(hostTime);
   readonly #meter = new Meter(hostTime.steadyMs);
   readonly #cluster: Cluster<RecordLease>;
-  readonly #findLeastEpoch: () => number;
+  readonly #findLeastEpoch: ReadClock;
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
   #leadership: Leadership = { leader: null };
@@ -83,7 +83,8 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const onError = this.#meter.count(this.#options.onError);
     this.#hasOwnLabel = options.label !== undefined && options.label !== null;
     const { firstEpoch } = this.#options;
-    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
+    this.#findLeastEpoch =
+      firstEpoch === undefined ? watchClock(hostTime, onWarning, store.mostEpoch) : () => firstEpoch;
     this.identity = identityOf(label, naming);
     this.#id = numberOf(this.identity);
     const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };
@@ -420,7 +421,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const yieldsTurn = this.#lifecycle.hasFailed && !hadPassed;
     this.#hasPassed = (this.#abstains || this.#isResting || yieldsTurn) && this.#wouldTake(seen);
     // For the algorithm, the answer is then lost.
-    if (!this.#hasPassed) this.#deliver({ type: "record", record: seen, leastEpoch: this.#findLeastEpoch() });
+    if (!this.#hasPassed) this.#deliver({ type: "record", record: seen, leastEpoch: this.#findLeastEpoch(seen.epoch) });
     this.#tell();
   }
 

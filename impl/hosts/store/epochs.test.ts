@@ -98,11 +98,30 @@ describe.each(Object.entries(hosts))("%s", (_, host) => {
     expect(warnings).toContain("clock");
   });
 
-  test("leaves 127 million epochs below 2^31, whatever the clock shows", async () => {
+  test("leaves 127 million epochs of a store with 31 bits, whatever the clock shows", async () => {
+    store = { ...store, mostEpoch: 2 ** 31 };
     vi.setSystemTime(Date.UTC(2036, 0) - 70_000);
-    const epoch = await deploy(host);
-    expect(epoch).toBeGreaterThan(2_000_000_000);
-    expect(2 ** 31 - epoch).toBeGreaterThan(127_000_000);
+    const first = await deploy(host);
+    expect([first > 2_000_000_000, warnings.includes("clock")]).toEqual([true, false]);
+    vi.setSystemTime(Date.UTC(2037, 0));
+    const later = await deploy(host);
+    expect(later).toBeGreaterThan(first);
+    expect(2 ** 31 - later).toBeGreaterThan(127_000_000);
+    expect(warnings).toContain("clock");
+  });
+
+  test("follows right clocks beyond 2036 in a larger store, through a restore and a loss", async () => {
+    vi.setSystemTime(Date.UTC(2035, 0));
+    await deploy(host);
+    const backup = new Map(records);
+    vi.setSystemTime(Date.UTC(2039, 0));
+    const epochs = [await deploy(host)];
+    for (const left of [backup, new Map()]) {
+      restore(left);
+      epochs.push(await deploy(host));
+      expect(epochs.at(-1)).toBeGreaterThan(epochs.at(-2)!);
+    }
+    expect(epochs[0]).toBeGreaterThan(2 ** 31);
     expect(warnings).not.toContain("clock");
   });
 });
@@ -114,7 +133,9 @@ describe.each(["createStoreElector", "spread", "runOnce"] as const)("%s", { tags
     ["2099", Date.UTC(2099, 0)],
     ["microseconds", now * 1_000],
   ])("returns to the clock's epochs after a process whose clock showed %s", async (_what, wrong) => {
-    for (const record of ["is missing", "exists"]) {
+    for (const record of ["exists", "is missing"]) {
+      // Without a record, only the range of the store speaks against a late clock.
+      if (record === "is missing") store = { ...store, mostEpoch: 2 ** 31 };
       const before = await deploy(hosts[name]);
       const right = Date.now();
       if (record === "is missing") records.clear();

@@ -65,6 +65,12 @@ export interface Store {
    * second; `null` if it cannot. A job calls this after its first read, and refuses such a server.
    */
   findDataLoss?(election: string, signal: AbortSignal): Promise<string | null>;
+  /**
+   * The highest epoch that a record can hold, such as `2 ** 31 - 1` in an `integer` column. A wrong clock then cannot use
+   * up that range.
+   * @defaultValue 2^53 - 1
+   */
+  readonly mostEpoch?: number;
   /** The default of `tickMs`, for a store that is slow or charges for each request. */
   readonly defaultTickMs?: number;
   /**

@@ -5,7 +5,7 @@ import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks, Vocabulary } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
-import { watchClock } from "../../clock-epochs.ts";
+import { type ReadClock, watchClock } from "../../clock-epochs.ts";
 import { type Paced, pace } from "../../pacing.ts";
 import type { Objection } from "../../refused-messages.ts";
 import type { Surroundings } from "../../runner.ts";
@@ -41,8 +41,7 @@ export class AgreedVoters implements Membership {
   readonly #parts: Parts;
   readonly #reception: Reception;
   readonly #removal: Removal;
-  /** The epoch that the clock gives now. */
-  readonly #findEpoch: () => number;
+  readonly #findEpoch: ReadClock;
   /** The cluster of the reducer in this boot. */
   #booted: Cluster<Voters>;
   /** The processes that this boot has met. */
@@ -217,8 +216,9 @@ export class AgreedVoters implements Membership {
     return this.#state?.roster ?? null;
   }
 
+  /** The reducer reads `clock` only if it has no roster, and so knows no epoch. */
   #configure({ firstEpoch, mayOverride }: Pick<Boot, "firstEpoch" | "mayOverride">): Cluster<Voters> {
-    const boot = { identity: drawToken(), clock: this.#findEpoch(), firstEpoch, mayOverride };
+    const boot = { identity: drawToken(), clock: this.#findEpoch(0), firstEpoch, mayOverride };
     const parameters = { raft: this.cluster.parameters, ...boot };
     return { ...this.cluster, parameters };
   }
@@ -228,7 +228,9 @@ export class AgreedVoters implements Membership {
   }
 
   #readClock(): void {
-    this.#ask({ type: "clock", epoch: this.#findEpoch() });
+    const state = this.#state;
+    const known = state === null ? 0 : Math.max(state.core.term, state.floor);
+    this.#ask({ type: "clock", epoch: this.#findEpoch(known) });
   }
 
   #surround(given: Surroundings<Vocabulary>): Paced {

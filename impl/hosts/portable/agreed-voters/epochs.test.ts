@@ -70,6 +70,23 @@ test("A clock that is decades ahead does not take the epochs beyond 31 bits", as
   expect(fleet.warnings).toContainEqual(expect.stringContaining("Correct the clock"));
 });
 
+test("Epochs follow right clocks beyond 2036, also after the loss of all files", async () => {
+  const fleet = new Fleet();
+  vi.setSystemTime(Date.UTC(2040, 0, 1));
+  await fleet.found(three, 1);
+  await advance(10_000);
+  const least = epochAt(Date.now());
+  await fleet.stop(1);
+  await advance(10_000);
+  const lost = fleet.epochs.at(-1)!;
+  expect(lost).toBeGreaterThan(least);
+  await fleet.stop(2, 3);
+  fleet.disks.clear();
+  await fleet.found(three, 1);
+  expect(fleet.epochs.at(-1)).toBeGreaterThan(lost);
+  expect(fleet.warnings).toEqual([]);
+});
+
 test.each([
   ["with pre-votes", {}],
   ["without pre-votes", { preVote: false }],

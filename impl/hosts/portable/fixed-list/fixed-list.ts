@@ -47,7 +47,7 @@ export class FixedList implements Membership {
     const { algorithm, firstEpoch } = checked.options;
     const { requirements, warn } = parts;
     const readClock = watchClock(hostTime, warn);
-    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock, mayBeIgnored: false });
+    this.#skips = new Skips({ algorithm, cluster, requirements, firstEpoch, readClock });
   }
 
   get news(): Omit<News, "reigns"> {

@@ -1,6 +1,6 @@
 /** Runs the reducer of `once.ts` over a store. */
 import { Clock, mostWaitMs } from "../../clock.ts";
-import { watchClock } from "../../clock-epochs.ts";
+import { type ReadClock, watchClock } from "../../clock-epochs.ts";
 import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { nodeNaming } from "../node-naming.ts";
@@ -132,7 +132,7 @@ class OnceRunner<Value> {
   readonly #nextSlotMs: number;
   readonly #clock = new Clock(hostTime);
   readonly #controller = new AbortController();
-  readonly #readClock: () => number;
+  readonly #readClock: ReadClock;
   #call: Omit<Call, "leastEpoch">;
   #turn: Turn | null = null;
   #state: Once = newOnce;
@@ -162,7 +162,7 @@ class OnceRunner<Value> {
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
     const runner = identityOf(label, nodeNaming);
     this.#call = { runner, slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
-    this.#readClock = watchClock(hostTime, settings.onWarning);
+    this.#readClock = watchClock(hostTime, settings.onWarning, settings.store.mostEpoch);
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
@@ -200,7 +200,8 @@ class OnceRunner<Value> {
   /** @param tenure - that of the write whose answer this is */
   #feed(event: OnceEvent, tenure: Tenure | null = null): void {
     if ("record" in event && event.record !== null) noteEpoch(this.#settings, event.record.epoch);
-    const leastEpoch = Math.max(this.#readClock(), getKnownEpoch(this.#settings) + 1);
+    const known = getKnownEpoch(this.#settings);
+    const leastEpoch = Math.max(this.#readClock(known), known + 1);
     const [state, ...effects] = stepOnce({ ...this.#call, leastEpoch }, this.#state, event);
     if (state.phase !== this.#state.phase || (state.phase === "waiting" && event.type === "record")) {
       this.#idleTicks = 0;

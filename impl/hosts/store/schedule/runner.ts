@@ -227,10 +227,10 @@ export class ScheduleRunner<Value> {
 
   async #announce(action: Announce, record: AnnouncedJob | null): Promise<void> {
     const { next } = action;
-    const { calendar } = this.#settings;
+    const { calendar, store } = this.#settings;
     // `runOnce` counts its slots from this one, and may still be called for the slot after it.
     const slot = calendar.latest(calendar.latest(next - 1) - 1);
-    const epoch = Math.max(1, findLeastEpoch(Date.now()));
+    const epoch = Math.max(1, findLeastEpoch(Date.now(), 0, store.mostEpoch));
     const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch };
     const announced = listAnnouncements(this.#planner, record, action, Date.now());
     const isWritten = await this.#write({ attempts: null, ...run, announced }, record?.version ?? null);

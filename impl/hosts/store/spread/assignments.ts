@@ -1,5 +1,5 @@
 /** Reads and writes the assignment, and notices if the store has lost it. */
-import { watchClock } from "../../clock-epochs.ts";
+import { type ReadClock, watchClock } from "../../clock-epochs.ts";
 import { msPerEpoch } from "../../first-epoch.ts";
 import { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
@@ -16,7 +16,7 @@ const mostEpochsAhead = 4;
 export class Assignments {
   readonly #records: Records;
   readonly #documents: Documents;
-  readonly #findLeastEpoch: () => number;
+  readonly #findLeastEpoch: ReadClock;
   readonly #followsClock: boolean;
   #document: Document | undefined;
   /** When this process has last written an assignment, by the clock that cannot be set. */
@@ -26,11 +26,12 @@ export class Assignments {
   /** The assignment that was read or written last. */
   last: Assignment = emptyAssignment;
 
-  constructor(records: Records, documents: Documents, { firstEpoch, onWarning }: Settings) {
+  constructor(records: Records, documents: Documents, { store, firstEpoch, onWarning }: Settings) {
     this.#records = records;
     this.#documents = documents;
     this.#followsClock = firstEpoch === undefined;
-    this.#findLeastEpoch = firstEpoch === undefined ? watchClock(hostTime, onWarning) : () => firstEpoch;
+    this.#findLeastEpoch =
+      firstEpoch === undefined ? watchClock(hostTime, onWarning, store.mostEpoch) : () => firstEpoch;
   }
 
   /** Returns `undefined` if the read has failed, and `lost`, once, if the assignment is gone or has gone back. */
@@ -42,7 +43,7 @@ export class Assignments {
     if (assignment === undefined) return this.#records.reportForeign(root);
     const isLost = assignment.epoch < this.last.epoch;
     this.#note(document, assignment);
-    const firstEpoch = Math.max(this.#highest + 1, this.#findLeastEpoch());
+    const firstEpoch = Math.max(this.#highest + 1, this.#findLeastEpoch(this.#highest));
     if (!isLost) return { assignment, version: document.version, firstEpoch, name: root };
     const cause = `the record ${JSON.stringify(root)} is gone or has gone back, so this process stops its work for a lease. A process that has not seen the record may start too early`;
     const remedy =
@@ -56,7 +57,7 @@ export class Assignments {
    * rose faster than the clock, they would go back after the loss of the record.
    */
   isTooEarly({ epoch }: Assignment): boolean {
-    const isAhead = this.#followsClock && epoch > this.#findLeastEpoch() + mostEpochsAhead;
+    const isAhead = this.#followsClock && epoch > this.#findLeastEpoch(this.#highest) + mostEpochsAhead;
     return isAhead && hostTime.steadyMs() - this.#writtenMs < msPerEpoch;
   }
 

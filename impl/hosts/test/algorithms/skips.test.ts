@@ -3,7 +3,6 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { createElector, type DefaultPortableOptions, type Elector } from "../../portable/index.ts";
-import { createRunner, type Runner, type RunnerOptions } from "../../runner/index.ts";
 import { formatLetter } from "../../runner/letters.ts";
 import { Bus, seedRandom } from "../bus.ts";
 import { Runners } from "../runners.ts";
@@ -271,44 +270,37 @@ describe("After a restore, with one clock that is an hour behind", () => {
 
 describe("A runner", () => {
   test.each([
-    ["2036", Date.UTC(2036, 0), {}, 1],
-    ["2036 and firstEpoch", Date.UTC(2036, 0), { firstEpoch: 0 }, 0],
+    ["2099", Date.UTC(2099, 0), {}, 1],
+    ["2099 and firstEpoch", Date.UTC(2099, 0), { firstEpoch: 0 }, 0],
     ["2035", Date.UTC(2035, 11), {}, 0],
     ["0", 0, {}, 0],
-  ])("warns only of a late clock that it needs: %s", async (_, nowMs, options, count) => {
-    const runners = new Runners(registry["raft"]!.model.protocol, nowMs);
+  ])("with a storage warns only of a late clock that it needs: %s", async (_, nowMs, options, count) => {
+    const { protocol } = registry["raft"]!.model;
+    const earlier = new Runners(protocol, startMs);
+    await earlier.start(1, [1]);
+    earlier.pass(20);
+    await earlier.stop(1);
+    const runners = new Runners(protocol, nowMs);
     deployed = runners;
+    runners.disks.set(1, earlier.disks.get(1)!);
     await runners.start(1, [1], options);
     runners.pass(20);
     expect([runners.leaders, runners.listWarnings("clock").length]).toEqual([[1], count]);
+    expect(listEpochs().at(-1)).toBeLessThan(2 ** 31);
   });
 
-  test.each(["omni-paxos", "zookeeper"])(
-    "of %s with an empty storage follows a leader that ignores skips, and skips once the last such one is replaced",
-    async (name) => {
-      const runners = deployRunners(name);
-      deployed = runners;
-      // The letters of 0.6.0 say nothing about epochs, and it reads nothing about them.
-      const strip = (text: string): string =>
-        JSON.stringify({ ...JSON.parse(text), floor: undefined, highestEpoch: undefined });
-      const createOld = ((options: RunnerOptions): Runner => {
-        const runner = createRunner({ ...options, firstEpoch: 0, send: (to, text) => options.send(to, strip(text)) });
-        return { ...runner, receive: (text) => runner.receive(strip(text)) };
-      }) as typeof createRunner;
-      for (const self of all) await runners.start(self, all, {}, createOld);
-      runners.pass(30);
-      const [old] = runners.leaders;
-      for (const self of [...all.filter((other) => other !== old), old!]) {
-        expect(listEpochs()).toHaveLength(1);
-        await runners.stop(self);
-        runners.disks.delete(self);
-        await runners.start(self, all);
-        runners.pass(40);
-        expect(all.map((each) => runners.findLeaderOf(each))).toEqual(all.map(() => runners.leaders[0]));
-      }
-      expect(listEpochs().at(-1)).toBeGreaterThan(epochAt(startMs));
-    },
-  );
+  test("follows right clocks beyond 2036, with and without its storage", async () => {
+    const runners = new Runners(registry["raft"]!.model.protocol, Date.UTC(2040, 0));
+    deployed = runners;
+    for (const round of [0, 1, 2]) {
+      if (round === 2) runners.disks.delete(1);
+      const least = epochAt(Date.UTC(2040, 0) + round * 10_000);
+      await runners.start(1, [1]);
+      runners.pass(100);
+      expect(listEpochs().at(-1)).toBeGreaterThan(least);
+    }
+    expect(runners.warnings).toEqual([]);
+  });
 
   test("takes no floor from a text that has waited in the network since before the stop of all", async () => {
     const runners = deployRunners("raft");

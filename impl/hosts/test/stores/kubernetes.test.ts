@@ -3,7 +3,7 @@
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type KubernetesLease, type KubernetesLeases, kubernetes, runDue } from "../../store/index.ts";
 import { later } from "./election.ts";
 import { testDirectory } from "./servers/kind.ts";
@@ -54,6 +54,13 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
     expect(elector.reign).toBeNull();
     scheduler.kill("SIGTERM");
     expect((await elector.whenLeader())!.epoch).toBeGreaterThan(leaseTransitions! + 1);
+  });
+
+  test("leads with a counted epoch if the clock is beyond the range of a Lease", async () => {
+    vi.useFakeTimers({ toFake: ["Date"], now: Date.UTC(2099, 0), shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    const { elector } = await joinElection({ store: kubernetes(api, inDefault), name: "far", onWarning() {} });
+    expect((await elector.whenLeader())?.epoch).toBe(1);
   });
 
   test("goes on in a higher epoch after client-go has created the Lease again", async () => {

@@ -30,6 +30,9 @@ export interface KubernetesLeases {
   replaceNamespacedLease(lease: { name: string; namespace: string; body: KubernetesLease }): Promise<KubernetesLease>;
 }
 
+/** `leaseTransitions` has 31 bits, and holds one less than the epoch. */
+const mostEpoch = 2 ** 31;
+
 /** The options for Kubernetes. */
 export interface KubernetesOptions {
   /** The namespace of the Leases: usually that of your pods, so that each deployment has its own elections and jobs. */
@@ -93,7 +96,7 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions): S
 
   const watch = findWatch(api, namespace);
   const watching: Partial<Store> = watch ? { watchReleases: (name, wake) => watch(checkName(name), wake) } : {};
-  return markPlace(api, ["kubernetes", namespace], { checkName, read, write, ...watching });
+  return markPlace(api, ["kubernetes", namespace], { mostEpoch, checkName, read, write, ...watching });
 }
 
 /** Each method also takes the options of a call. Their type differs between versions of the client. */
@@ -137,8 +140,8 @@ function recordOf({ metadata, spec }: KubernetesLease): StoredRecord {
 }
 
 function specOf({ epoch, holder, leaseMs }: ElectionRecord, { spec }: KubernetesLease): KubernetesLease["spec"] {
-  if (epoch > 2 ** 31) {
-    throw new HostError("store", `a Lease cannot hold the epoch ${epoch}\nGive a firstEpoch below ${2 ** 31}.`);
+  if (epoch > mostEpoch) {
+    throw new HostError("store", `a Lease cannot hold the epoch ${epoch}\nGive a firstEpoch below ${mostEpoch}.`);
   }
   // The server keeps the version if nothing changes, as it would within one millisecond.
   const ms = Date.now();
