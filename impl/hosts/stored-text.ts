@@ -30,8 +30,10 @@ export function formatKept(kept: object, owner: Owner): string {
  * to decide this.
  */
 export function parseKept<Kept extends object>(text: string, owner: Owner, place: string): Kept {
-  const [body = "", sum = "", end] = text.split("\n");
-  if (end !== "" || checksum(body) !== sum) {
+  // A storage or a copy may trim the text, or change its line ends.
+  const lines = text.trim().split("\n");
+  const [body = "", sum = ""] = lines.map((line) => line.trim());
+  if (lines.length !== 2 || checksum(body) !== sum) {
     throw new HostError("disk-damaged", `${place} is damaged: its checksum does not fit\n${remedy}`);
   }
   const { format: written, ...file } = fromJson(JSON.parse(body)) as Owner & { format: number };

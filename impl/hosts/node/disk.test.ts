@@ -50,6 +50,17 @@ describe("the disk of a process", () => {
   });
 
   test.each([
+    ["was trimmed", (text: string) => text.trim()],
+    ["has the line ends of Windows", (text: string) => text.replaceAll("\n", "\r\n")],
+    ["has a further empty line", (text: string) => `${text}\n`],
+  ])("reads a file that %s", async (_, change) => {
+    const disk = fresh();
+    await disk.save({ incarnation: 1, durable: "old" });
+    writeFileSync(disk.path, change(readFileSync(disk.path, "utf8")));
+    expect(await disk.load()).toEqual({ incarnation: 1, durable: "old" });
+  });
+
+  test.each([
     ["cut off", (text: string) => text.slice(0, -5)],
     ["empty", () => ""],
     ["changed", (text: string) => text.replace('"old"', '"odd"')],
