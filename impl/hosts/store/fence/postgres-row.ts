@@ -81,8 +81,10 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
 /** @param existing - the table that the path leads to. Another login may have one of its own */
 async function checkSearchPath(ask: Run, table: string, existing: string | undefined): Promise<void> {
   const words = await selectMarked(ask, `select concat('${mark}', ${searchPath})`);
-  if (chooseSchema(words.join(" ")) !== null) return;
-  const cause = `the table ${table} has no schema, and search_path does not name exactly one fixed schema, so other processes could get another fence`;
+  const answer = words.join(" ");
+  if (chooseSchema(answer) !== null) return;
+  const [setting] = JSON.parse(answer) as [string];
+  const cause = `the table ${table} has no schema, and search_path is ${setting}, so other processes could get another fence`;
   const remedy = `Give table: "SCHEMA.${table}", with the same schema in all processes that share the data.`;
   const found = existing === undefined ? "" : ` This process finds its fences in ${existing}.`;
   throw new HostError("option", `raiseFence: ${cause}\n${remedy}${found}`);

@@ -39,7 +39,7 @@ test.each([
 /** A pool of `pg` that has the table, and answers each attempt to raise the fence with this function. */
 function answerRaising(raise: () => string): typeof pool {
   function answer(statement: string): string {
-    if (statement.includes("search_path")) return '["public", "public", false]';
+    if (statement.includes("search_path")) return '["public", "public", null]';
     return statement.includes("pg_class") ? "fences" : raise();
   }
   const query = async (statement: string) => ({ rows: [[mark + answer(statement)]] });

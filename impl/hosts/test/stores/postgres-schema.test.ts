@@ -27,8 +27,8 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
   beforeAll(async () => {
     server = await startPostgres();
     await sql(`create user blue superuser; create user green superuser; create schema blue; create schema green;
-      create schema acme; create schema "A.""b"; create schema shop; create table shop.orders ();
-      create schema extensions; create table extensions.places (); alter extension plpgsql add table extensions.places`);
+      create schema acme; create schema "A.""b"; create schema empty;
+      create schema extensions; create schema crypto; create extension pgcrypto with schema crypto`);
   });
   afterAll(() => server?.close());
 
@@ -60,7 +60,7 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
     test.each<[Login, string]>([
       [{}, "public"],
       [{ path: '"$user",public,extensions' }, "public"],
-      [{ path: "public,gone" }, "public"],
+      [{ path: "public,crypto,information_schema" }, "public"],
       [{ path: "ACME" }, "acme"],
       [{ path: '"$user",acme' }, "acme"],
       [{ path: "pg_catalog,acme,pg_temp" }, "acme"],
@@ -78,7 +78,8 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
       { path: "acme,public" },
       { path: "gone,public" },
       { path: '"$user"' },
-      { path: "public,shop" },
+      { path: "public,empty" },
+      { path: "public,gone" },
     ])("is refused with %j", async (login) => {
       const table = `table_${tables++}`;
       const message = expect.stringContaining(`\nGive table: "SCHEMA.${table}".`);
@@ -96,7 +97,13 @@ describe.skipIf(postgresKinds.some(isPassedOver))("A table of PostgreSQL without
       await expect(runJob(table, { path: "acme,public" })).rejects.toThrow(`give table: "public.${table}"`);
     });
 
-    test("is refused if it is behind public, and the error names its place", async () => {
+    test("stays where it is, if that is a schema for extensions", async () => {
+      const table = `table_${tables++}`;
+      await runJob(`extensions.${table}`, {});
+      expect(await runJob(table, { path: "public,extensions" })).toEqual({ hasRun: false, reason: "done" });
+    });
+
+    test("is refused if it is in another schema behind public, and the error names its place", async () => {
       const table = `table_${tables++}`;
       await runJob(`acme.${table}`, {});
       await expect(runJob(table, { path: "public,acme" })).rejects.toThrow(`give table: "acme.${table}"`);

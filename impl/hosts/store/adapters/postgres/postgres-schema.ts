@@ -1,29 +1,30 @@
 /**
  * Decides which schema a table without one is in, for elections and for fences.
  *
- * The first of several schemas in `search_path` may belong to one of several logins that share their data, or to a
- * tenant. Those logins need one table, and tenants need one each. Only the user knows which it is. The setting decides,
- * since `current_schemas` leaves out the schemas that are missing, or that this login may not use.
+ * One of several schemas in `search_path` may belong to one of several logins that share their data, or to a tenant.
+ * Those logins need one table, and tenants need one each. Only the user knows which it is. The setting decides, since
+ * `current_schemas` leaves out the schemas that are missing, or that this login may not use. The tables in a schema do
+ * not count: a new tenant has none yet.
  *
- * | search_path              | schema                                                         |
- * |--------------------------|----------------------------------------------------------------|
- * | `app`                    | `app`                                                          |
- * | `public, extensions`     | `public`; ambiguous if a later schema has tables of a program  |
- * | `"$user", public`        | `public`; ambiguous if the login has its own schema            |
- * | `acme, public`           | ambiguous                                                      |
+ * | search_path              | schema                                              |
+ * |--------------------------|-----------------------------------------------------|
+ * | `app`                    | `app`                                               |
+ * | `public, extensions`     | `public`                                            |
+ * | `public, topology`       | `public`, if an extension is installed there        |
+ * | `"$user", public`        | `public`; ambiguous if the login has its own schema |
+ * | `acme, public`           | ambiguous                                           |
+ * | `public, acme`           | ambiguous                                           |
  */
 import { HostError } from "../../../portable/error.ts";
 
 const firstUsable = "select name from unnest(current_schemas(false)) as name where name !~ '^pg_' limit 1";
+const ofExtensions = "select json_agg(nspname) from pg_namespace where oid in (select extnamespace from pg_extension)";
 
-/** The tables on the path outside of `public`. Those of an extension, such as PostGIS, belong to no tenant. */
-const laterTables = `select 1 from pg_class as tables join pg_namespace as schemas on schemas.oid = tables.relnamespace where schemas.nspname = any (current_schemas(false)) and schemas.nspname !~ '^(pg_|public$)' and tables.relkind in ('r', 'p') and not exists (select 1 from pg_depend where classid = 'pg_class'::regclass and objid = tables.oid and deptype = 'e')`;
-
-/** An expression whose text has the setting, the first of its schemas that this login can use, and if later ones have tables. */
-export const searchPath: string = `json_build_array(current_setting('search_path'), (${firstUsable}), exists (${laterTables}))::text`;
+/** An expression whose text has the setting, the first of its schemas that this login can use, and those of extensions. */
+export const searchPath: string = `json_build_array(current_setting('search_path'), (${firstUsable}), (${ofExtensions}))::text`;
 
 /** Entries of a `search_path` that name no fixed place for a program's tables. */
-const unfixed = ["$user", "pg_catalog", "pg_temp", ""];
+const unfixed = ["$user", "pg_catalog", "pg_temp", "information_schema", ""];
 
 /** The most schemas that an error lists. */
 const mostListed = 5;
@@ -34,10 +35,12 @@ const mostListed = 5;
  * @param answer - the value of {@link searchPath}
  */
 export function chooseSchema(answer: string): string | null {
-  const [setting, usable, hasLaterTables] = JSON.parse(answer) as [string, string | null, boolean];
+  const [setting, usable, extensions] = JSON.parse(answer) as [string, string | null, readonly string[] | null];
   const [first, ...others] = new Set(splitPath(setting).filter((schema) => !unfixed.includes(schema)));
   if (first === undefined || (usable !== null && usable !== first)) return null;
-  return others.length === 0 || (first === "public" && !hasLaterTables) ? first : null;
+  // Supabase has a schema of this name on the path of each login.
+  const areForExtensions = others.every((schema) => schema === "extensions" || extensions?.includes(schema));
+  return others.length === 0 || (first === "public" && areForExtensions) ? first : null;
 }
 
 /** The names in a `search_path`. PostgreSQL reads the ASCII letters of those without quotes in lower case. */
@@ -76,7 +79,7 @@ export async function findSchema(
   const survey = row as Survey;
   const schema = chooseSchema(survey.path);
   if (schema === null) throw describeAmbiguity(table, survey);
-  return schema;
+  return survey.found ?? schema;
 }
 
 function describeAmbiguity(table: string, { path, found, others }: Survey): HostError {
