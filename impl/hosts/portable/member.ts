@@ -390,9 +390,10 @@ export class Member {
   /** Another process has sent its terms. */
   #agreed(other: Other, terms: Terms, hasDialled: boolean): ConnectionRefusal | null {
     const mismatch = this.#ticks.judge(this.#gate.incarnation, other, terms);
-    if (mismatch?.withdraws) this.#gate.pause();
-    if (mismatch?.error) this.#errors.report(mismatch.error);
-    return mismatch === null ? this.#membership.judge(other, terms, hasDialled) : "other tick";
+    if (mismatch === null) return this.#membership.judge(other, terms, hasDialled);
+    if (mismatch.withdraws) this.#gate.pause();
+    this.#reporter.reportOnce(mismatch.error);
+    return "other tick";
   }
 
   /** Another program has the number of this process. */

@@ -200,8 +200,9 @@ test.each([
   await start(three, three, { tickMs: from }, 30_000);
   const [leader] = listLeaders();
   const [first, second] = three.filter((id) => id !== leader);
-  await start([first!], three, { tickMs: to }, 15_000);
+  await start([first!], three, { tickMs: to }, 30_000);
   expect(errors).toContainEqual(expect.stringContaining(`has a tick of ${to} ms, and process ${leader} of ${from} ms`));
+  expect([...errors, ...warnings]).toContainEqual(expect.stringMatching(/The last error was: .* has a tick of/));
   expect(listLeaders()).toEqual([leader]);
   await start([second!], three, { tickMs: to }, 30_000);
   await start([leader!], three, { tickMs: to }, 30_000);

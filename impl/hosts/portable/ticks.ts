@@ -30,8 +30,7 @@ export function computeBeatMs(tickMs: number): number {
 interface Mismatch {
   /** Whether this process has to stay out of the election. */
   readonly withdraws: boolean;
-  /** `null` if it was reported before. */
-  readonly error: HostError | null;
+  readonly error: HostError;
 }
 
 export class Ticks {
@@ -40,8 +39,6 @@ export class Ticks {
   readonly #self: string;
   readonly #tickMs: number;
   readonly #names: Names;
-  /** The last message about each other process. */
-  readonly #reported: Map<number, string> = new Map();
 
   constructor(
     protocol: string,
@@ -68,15 +65,10 @@ export class Ticks {
 
   /** Compares the tick of another process with this one. Returns `null` if the two may exchange messages. */
   judge(incarnation: number, other: Other, { tickMs }: Terms): Mismatch | null {
-    if (this.#policy === "together" || tickMs === this.#tickMs) {
-      this.#reported.delete(other.id);
-      return null;
-    }
+    if (this.#policy === "together" || tickMs === this.#tickMs) return null;
     const message = `process ${this.#self} has a tick of ${this.#tickMs} ms, and process ${this.#names.of(other.id)} of ${tickMs} ms
 They do not talk to each other, since ${this.#protocol} could then have two leaders. Start all processes with the same tickMs.`;
-    const isNews = this.#reported.get(other.id) !== message;
-    this.#reported.set(other.id, message);
     const isLater = incarnation > other.incarnation;
-    return { withdraws: this.#policy === "withdraw" && isLater, error: isNews ? new HostError("tick", message) : null };
+    return { withdraws: this.#policy === "withdraw" && isLater, error: new HostError("tick", message) };
   }
 }
