@@ -149,6 +149,14 @@ describe.each(["createStoreElector", "spread", "runOnce"] as const)("%s", { tags
   });
 });
 
+test.each([null, 1 << 31, 1_000, 2n ** 31n])("A store whose mostEpoch is %s is refused", async (mostEpoch) => {
+  store = { ...store, mostEpoch: mostEpoch as number };
+  const refusal = { code: "option", message: expect.stringContaining("mostEpoch of the store") };
+  for (const name of ["createStoreElector", "spread", "runOnce", "runDue"] as const) {
+    await expect((hosts[name] as Host)(() => {})).rejects.toMatchObject(refusal);
+  }
+});
+
 test.each(["createStoreElector", "spread"] as const)(
   "%s counts from firstEpoch, and ignores the clock",
   async (name) => {

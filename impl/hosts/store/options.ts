@@ -125,6 +125,11 @@ export function checkedOptions(
   if (typeof store?.read !== "function" || typeof store.write !== "function") {
     throw fail("store has no functions read and write\nGive postgres(pool), redis(client) or another store.");
   }
+  const { mostEpoch = Number.MAX_SAFE_INTEGER } = store;
+  if (!(Number.isSafeInteger(mostEpoch) && mostEpoch >= 2 ** 31 - 1)) {
+    const remedy = "Give a number from 2 ** 31 - 1. For a smaller range, leave it out, and give firstEpoch.";
+    throw fail(`mostEpoch of the store is ${String(mostEpoch)}\n${remedy}`);
+  }
   if (typeof name !== "string" || name === "") {
     throw fail(`name is ${JSON.stringify(name)}\nGive the election a name that is not empty.`);
   }

@@ -67,7 +67,7 @@ export interface Store {
   findDataLoss?(election: string, signal: AbortSignal): Promise<string | null>;
   /**
    * The highest epoch that a record can hold, such as `2 ** 31 - 1` in an `integer` column. A wrong clock then cannot use
-   * up that range.
+   * up that range. It must be at least that number.
    * @defaultValue 2^53 - 1
    */
   readonly mostEpoch?: number;
