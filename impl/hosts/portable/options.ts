@@ -168,12 +168,18 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   check(given.id !== undefined, "id is missing\nGive the name or number of this process.");
   check(isMessage !== undefined, "isMessage is missing\nGive the test for messages that belongs to the algorithm.");
   const wrong = numbers.find((each) => !(Number.isInteger(each) && each >= 1));
-  check(wrong === undefined, `a process is numbered ${wrong}\nNumber them by whole numbers from 1.`);
+  check(
+    wrong === undefined,
+    `a process is numbered ${wrong}\nGive each process a name, or a whole number from 1. Addresses belong in an object, such as { a: "host:7001" }.`,
+  );
   const id = numberOf(String(given.id));
   const ids = Object.keys(Object.fromEntries(numbers.map((each) => [each, true]))).map(Number);
   const names = new Names([...listed, String(given.id)]);
   const all = ids.map((each) => names.of(each)).join(", ") || "nobody";
-  check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
+  check(
+    ids.includes(id),
+    `id is ${names.of(id)}, and processes names ${all}\nCorrect id, or add this process to the list.`,
+  );
   const chosen = given.parameters ?? algorithm.parameters ?? null;
   const unknown = findUnknownParameter(algorithm, chosen);
   check(unknown === null, unknown ?? "");

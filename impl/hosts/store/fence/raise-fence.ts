@@ -159,6 +159,6 @@ function checkEpoch(reign: unknown): number {
   if (typeof epoch === "number" && Number.isSafeInteger(epoch) && epoch >= 0) return epoch;
   const shown = typeof epoch === "number" || epoch === undefined ? String(epoch) : `of type ${typeof epoch}`;
   const remedy =
-    "Give a reign whose epoch is a whole number from 0. An algorithm without epochs, such as Bully, has none.";
+    "Give what lead() or runOnce gives to the work, whose epoch is a whole number from 0. An algorithm without epochs, such as Bully, has none.";
   throw new HostError("option", `raiseFence: the epoch is ${shown}\n${remedy}`);
 }
