@@ -141,7 +141,7 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
   });
 
   test("with a tab whose work is stuck: it leads again soon after its successor is closed", async () => {
-    const pages = await opened(2, patient);
+    const pages = await opened(2, { ...patient, graceMs: 5_000 });
     const first = await tabs.leaderAmong(pages);
     await first.evaluate("elector.lead(() => new Promise(() => {})); elector.resign()");
     await (await tabs.leaderAmong(others(first))).close();

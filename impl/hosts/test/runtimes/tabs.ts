@@ -20,6 +20,7 @@ export interface Setup {
   readonly name: string;
   readonly tickMs: number;
   readonly locks?: boolean;
+  readonly graceMs?: number;
 }
 
 /** An event of an elector, or an action of the program in a tab. */
