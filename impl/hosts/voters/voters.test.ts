@@ -48,15 +48,17 @@ test.each([
   expect(isVotersMessage(cluster, { type: "Hello", report: { ...report, ...wrong } })).toBe(false);
 });
 
-test("A message with any value in its report is refused, or gets a valid answer", () => {
+test("A message with any value in its report is refused, is ignored as foreign, or gets a valid answer", () => {
   const keys = fc.constantFrom(...Object.keys(report), ...Object.keys(roster));
   const values = fc.oneof(fc.jsonValue(), fc.nat(), fc.array(fc.nat(5), { maxLength: 3 }));
   const property = fc.property(keys, values, (key, value) => {
     const changed = key in report ? { [key]: value } : { roster: { ...roster, version: 2, [key]: value } };
     const message = { type: "Hello", report: { ...report, ...changed } };
     if (!isVotersMessage(cluster, message)) return;
-    const [, answer] = agreedVoters.step(cluster, voter, { type: "receive", from: 2, message });
-    expect(answer?.type === "send" && isVotersMessage(cluster, answer.message)).toBe(true);
+    const [state, answer] = agreedVoters.step(cluster, voter, { type: "receive", from: 2, message });
+    const isForeign = key === "identity" && value !== null && value !== roster.identity;
+    if (isForeign) expect([state, answer]).toEqual([voter, undefined]);
+    else expect(answer?.type === "send" && isVotersMessage(cluster, answer.message)).toBe(true);
   });
-  fc.assert(property, { numRuns: 500 });
+  fc.assert(property, { numRuns: 500, examples: [["identity", "second"]] });
 });
