@@ -41,7 +41,7 @@ test("The guide and the worked example work from the first command to the last",
     const args = code.split(" ").slice(2);
     const { out, err, status } = await recorded(args, { algorithms: registry, directory });
     // A matrix tells of its first violated promise before that row is finished.
-    const rest = args[0] === "matrix" && status === 1 ? err.replace(/^✗ Under .*\nnpx [^\n]*$/s, "") : err;
+    const rest = args[0] === "matrix" && status === 1 ? err.replace(/^✗ (Under|Without) .*\nnpx [^\n]*$/s, "") : err;
     expect({ code, err: rest }).toEqual({ code, err: "" });
     // A violation outside the premises is shown as "(✗)", and does not fail a matrix.
     expect.soft(status, code).toBe(shown?.includes("✗ ") ? 1 : 0);

@@ -32,7 +32,7 @@ export type { ChoiceOptions } from "./decide/choice-options.ts";
 export { type DecideOptions, decide, deciding } from "./decide/decide.ts";
 export type { Decision, Trial } from "./decide/decision.ts";
 export type { FailoverCoverage } from "./decide/failover.ts";
-export { type Judged, type Judgement, judge, type Policy } from "./decide/judge.ts";
+export { type Judged, type Judgement, judge, type Policy, type Reason } from "./decide/judge.ts";
 export type { Checkpoints } from "./explicit/checkpoint/index.ts";
 export type { Disk } from "./explicit/visited/disk.ts";
 export type { SharedMemory } from "./explicit/workers/shared-memory.ts";

@@ -11,6 +11,7 @@ import {
   findSource,
   isPartlyPromised,
   judge,
+  type Reason,
 } from "../checker/decide/index.ts";
 import { listDecisiveSteps } from "../checker/explore/decisive-steps.ts";
 import { StepError } from "../checker/explore/exception.ts";
@@ -27,7 +28,8 @@ import { describeDeadEnd } from "../output/text/dead-end.ts";
 import { describeDeclarations } from "../output/text/declarations.ts";
 import { createFailure } from "../output/text/failure.ts";
 import { aText } from "../output/text/option-rules.ts";
-import { counted, listed, printable } from "../output/text/words.ts";
+import { reasonsInWords } from "../output/text/reasons.ts";
+import { capitalize, counted, listed, printable } from "../output/text/words.ts";
 import { describeScenario, drawTrace, printTrace, warnOfUnused } from "./failure.ts";
 import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 
@@ -53,7 +55,7 @@ const rules = { nodes: aNumberFrom(1), maxStates: aNumberFrom(1), diagram: aText
  *
  * @returns the decision. It says which claims hold only within the bounds or were not tested, and what was left out
  * @throws Error with a shortest trace, if a claim is violated. Its `cause` is the exploration
- * @throws InputError if the model or an option is wrong, and `testing-undecided` if a claim has no verdict
+ * @throws InputError if the model or an option is wrong, and `testing-undecided` if the result is no pass, as with status 3 of `check`
  */
 export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: CheckAllStatesOptions = {}): Decision {
   const complete = checkModel<Vocabulary>(model, "checkAllStates");
@@ -100,16 +102,34 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     return { ...result, ...(uncounted.length > 0 && { uncounted }) };
   }
   const open = judgement.open.map(({ claim }) => `“${printable(claim)}”`);
-  const measures = Object.keys(complete.bounds ?? {});
-  const remedy =
-    result.stopped === null
-      ? "The answer depends on what the bounds cut. Raise them, or name the other claims in the option claims."
-      : `There are too many states. Give fewer nodes or faults${measures.length > 0 ? `, bounds on ${listed(measures, "or")}` : ""}, or a higher maxStates.`;
-  const marks = describeDeclarations([result])
-    .map((sentence) => ` ${sentence}`)
-    .join("");
-  const message = `no verdict on ${listed(open)} after ${counted(result.states, "state")} (${where})\n${remedy}${marks}`;
+  const subject = open.length === 0 ? "" : ` on ${listed(open)}`;
+  const remedies = new Set(judgement.reasons!.map((reason) => describeRemedy(reason, complete, result)));
+  const advice = [...remedies, ...describeDeclarations([result])].join(" ");
+  const message = `no verdict${subject} after ${counted(result.states, "state")} (${where})\n${advice}`;
   throw new InputError("testing-undecided", message);
+}
+
+/** Why a result is no pass, and the option that helps. */
+function describeRemedy(reason: Reason, model: Model, result: Decision): string {
+  const cause = capitalize(reasonsInWords[reason]);
+  switch (reason) {
+    case "no room":
+    case "no failover":
+      return `${cause}. Raise the option bounds.`;
+    case "requests":
+      return `${cause}. To leave them out, add requests: 0 to the option faults.`;
+    case "may loop":
+      return `${cause}. To check only other claims, name them in the option claims.`;
+    case "nothing tested":
+      return [`${cause}.`, ...result.verdicts.flatMap(describeUntested), "Change the option faults."].join(" ");
+    default: {
+      if (result.stopped === null)
+        return "The answer depends on what the bounds cut. Raise them, or name the other claims in the option claims.";
+      const measures = Object.keys(model.bounds ?? {});
+      const bounds = measures.length > 0 ? `, bounds on ${listed(measures, "or")}` : "";
+      return `There are too many states. Give fewer nodes or faults${bounds}, or a higher maxStates.`;
+    }
+  }
 }
 
 /**

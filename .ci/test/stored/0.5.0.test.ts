@@ -147,7 +147,7 @@ test("An expected table with the further rows still passes", { tags: "long" }, a
   const table = join(released, "further-rows.matrix.json");
   const { status, out } = await interregnum(["matrix", file, "--expect", table]);
   expect(status, out).toBe(0);
-  expect(out).toContain("As expected: 36 cells");
+  expect(out).toContain("as expected in 36 cells");
 });
 
 function merge(...parts: readonly string[]): string {

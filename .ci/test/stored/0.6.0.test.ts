@@ -214,7 +214,7 @@ test("An expected table with cells for all terms still passes", { tags: "long" }
   const crises = ["--crisis", "calm", "--crisis", "leader-crash"];
   const { status, out } = await interregnum(["matrix", file, ...crises, "--expect", table]);
   expect(status, out).toBe(0);
-  expect(out).toContain("As expected: 6 cells");
+  expect(out).toContain("as expected in 6 cells");
 });
 
 test("An expected table still accepts a broken promise in a row without an answer", { tags: "long" }, async () => {
@@ -223,7 +223,7 @@ test("An expected table still accepts a broken promise in a row without an answe
   const options = ["--crisis", "calm", "--crisis", "crash-and-return", "--restarts", "0"];
   const { status, out } = await interregnum(["matrix", file, ...options, "--expect", table]);
   expect(status, out).toBe(0);
-  expect(out).toMatch(/As expected: 4 cells.*accepts\s1\sfailure/s);
+  expect(out).toMatch(/as expected in 4 cells.*accepts\s1\sfailure/s);
 });
 
 function merge(part: string): { readonly status: number | null; readonly result: unknown } {

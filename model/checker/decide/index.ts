@@ -30,7 +30,7 @@ export { createFacts, type Facts, isPartOf } from "./facts.ts";
 export { countWalkSteps, findFailover, mostStatesForAProbe, raiseBounds } from "./failover.ts";
 export { mostRequests, type OpenFault, openFault, type TickBudget, tickBudgets } from "./harder.ts";
 export { mayDrift } from "./in-sets.ts";
-export { isCounted, isFinished, judge } from "./judge.ts";
+export { isCounted, isFinished, isUntested, judge, listReasonsOfRow, type Reason, testsPromise } from "./judge.ts";
 export type { LongRun } from "./long-run.ts";
 export { exploringInOneGraph } from "./one-graph.ts";
 export { addOutlook, addWalksWithRequests } from "./outlook.ts";

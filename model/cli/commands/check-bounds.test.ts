@@ -33,7 +33,8 @@ test("a violation beyond the bounds is shown, with bounds that have it", { tags:
   expect(status).toBe(1);
   const [, flags] = /“at most one leads” is violated with (.*?)\./.exec(text)!;
   expect((await checking(`${line} ${flags}`, { term: 1 })).status).toBe(1);
-  expect((await checking(`${line} --bound term=1`, { term: 1 })).status).toBe(0);
+  // A given bound stays, so the violation is not found. But it has no room for a second election.
+  expect((await checking(`${line} --bound term=1`, { term: 1 })).status).toBe(3);
   const { scenario } = readTrace((await checking(`${line} --trace json`, { term: 1 })).out, "the trace");
   expect(scenario.bounds["term"]).toBeGreaterThan(1);
 });

@@ -77,12 +77,12 @@ test("No proof is named beside a broken promise, since the reducer may have been
   expect(await listProved(raft, { ...decision, verdicts })).toEqual([]);
 });
 
-test("The example of --help keeps its promises, and says so first", { tags: ["long", "gate"] }, async () => {
+test("The example of --help breaks no promise, and says so", { tags: ["long", "gate"] }, async () => {
   const [, call] = /^Try: +interregnum check (.*)$/m.exec((await recorded(["--help"])).out)!;
   const { status, text } = await report(call!);
   expect(status).toBe(1);
-  expect(text).toMatch(/Raft keeps its promises, but .* two processes can lead at once, in different terms\. The exit/);
-  expect(text).not.toContain("Failed");
+  expect(text).toMatch(/Failed .* two processes can lead at once, in different terms; .* and no promise is broken\./);
+  expect(text).toContain("To count only promises, add --claimed.");
 });
 
 test("Two leaders after a restart need the bounds of the page, and break no promise", { tags: "long" }, async () => {

@@ -7,11 +7,11 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
     "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
     "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. The scenario of its page is searched, too. Bounds that you give stay as they are.",
     "Without --requests, a few of the model's requests are tried. If the states grow without end, the search names the bound within which it ended.",
-    "Exit status: 0 no claim is violated, 1 one is, even outside its premises, 2 bad input, 3 undecided, or a claim that --claim names was not tested because of its `witness` or its `needs`.",
+    "Exit status: 0 passed; 1 a claim is violated, even outside its premises; 2 bad input; 3 undecided, for example because nothing was tested, a bound is too narrow, or runs with requests are not decided.",
   ],
   brief: {
     description:
-      "Explores every state, and shows a shortest run that violates a claim.\nExit status: 0 no claim is violated, 1 one is, 2 bad input, 3 not decided.",
+      "Explores every state, and shows a shortest run that violates a claim.\nExit status: 0 passed, 1 a claim is violated, 2 bad input, 3 undecided.",
     options: [
       [
         "--crisis NAME",

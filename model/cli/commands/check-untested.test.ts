@@ -21,7 +21,7 @@ async function checking(line: string): Promise<Recording> {
 const checkingAsJson = (line: string): Promise<Checked> =>
   recordedAsJson(["check", ...line.split(" ")], { algorithms: registry });
 
-const lease = "raft-production --nodes 2 --bound term=1 --claim a-lease-read-is-never-stale";
+const lease = "raft-production --nodes 2 --bound term=2 --claim a-lease-read-is-never-stale";
 
 describe("a claim is not tested", () => {
   test("if it is a leadsTo whose first part is never true, also in a program", () => {
@@ -107,7 +107,7 @@ test("a violated claim that is not made says so, and how to make it", { tags: "l
 });
 
 test("a claim that only the further scenarios of a page have can be named", { tags: ["long", "gate"] }, async () => {
-  const options = "--nodes 2 --requests 1 --set transfer=true --bound term=1";
+  const options = "--nodes 2 --requests 1 --set transfer=true --bound term=2";
   const { out, status } = await checking(`raft-production ${options} --claim a-transfer-is-given-up-cleanly`);
   expect(out).toContain("✓ a transfer is given up cleanly");
   expect(status).toBe(0);
@@ -115,7 +115,9 @@ test("a claim that only the further scenarios of a page have can be named", { ta
 
 test("A vote that Raft repeats after a lost disk counts with the log that the voter has then", async () => {
   const found = await checkingAsJson("raft --crisis amnesia --requests 1 --nodes 1 --claim leaders-are-up-to-date");
-  expect([found.verdicts[0]!.verdict, found.status]).toEqual(["holds", 0]);
+  expect([found.verdicts[0]!.verdict, found.status]).toEqual(["holds", 3]);
+  // One process has no other log to compare, so nothing was tested.
+  expect(found.verdicts[0]!.notTested).toMatchObject({ isCondition: true });
 });
 
 test.for([
@@ -125,11 +127,13 @@ test.for([
   expect((await checkingAsJson(line)).verdicts[0]).toHaveProperty("notTested");
 });
 
-test("a condition that does not occur leaves the exit status, and `explore` knows that of empty logs", {
+test("a condition that does not occur needs another tested claim for a pass, and `explore` knows that of empty logs", {
   tags: ["long", "gate"],
 }, async () => {
-  const line = "raft --bound term=1 --requests 0 --claim leaders-are-up-to-date";
-  expect(await checking(line)).toMatchObject({ status: 0, out: expect.stringContaining("up to date: not tested") });
+  const line = "raft --bound term=2 --requests 0 --claim leaders-are-up-to-date";
+  const out = expect.stringContaining("up to date: not tested");
+  expect(await checking(line)).toMatchObject({ status: 3, out });
+  expect(await checking(`${line} --claim one-leader-per-epoch`)).toMatchObject({ status: 0, out });
   expect((await checking(`${line} --set log={"1":{"term":1,"index":1}}`)).out).toContain("up to date: holds");
   const scenario = { ...calmScenario, nodes: 2, bounds: { term: 1 } };
   const { verdicts } = explore(registry["raft"]!.model, scenario, { claims: ["leaders are up to date"] });

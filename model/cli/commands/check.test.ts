@@ -77,7 +77,8 @@ test("--trace text also prints the trace to a state that must be seen at least o
 
 test("--claimed ignores claims that are not made in the scenario, also in the exit status", async () => {
   const { status, out } = await recorded(["check", "./hasty.ts", "--losses", "1", "--claimed"]);
-  expect(status).toBe(0);
+  // The violation would give 1. Without that claim, nothing is tested.
+  expect(status).toBe(3);
   expect(out).not.toContain("at most one leads:");
   expect(out).toContain("Not checked, since they are not promised here: “at most one leads”.");
   expect(out).toContain("No claim is made in this scenario. The states were only counted.");

@@ -88,7 +88,7 @@ import { describeHarmlessFault, whileIsolated } from "../report/left-out.ts";
 import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
 import { ProvisionalVerdicts } from "../report/provisional.ts";
 import { reportOf, type Told } from "../report/report.ts";
-import { statusOf } from "../report/result.ts";
+import { statusOf } from "../report/status.ts";
 import {
   choiceInWords,
   isWithinReport,
@@ -469,7 +469,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
-  const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
+  const status = statusOf(result, advice);
   if (request === null || isWithinReport(request)) {
     report();
     if (!isFinished(result)) tellStopped();

@@ -19,9 +19,9 @@ import type { Given } from "../options/options.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { describeRowLeftOut } from "../report/left-out.ts";
 import { listAnswers, writeRecovery } from "./docs-recovery.ts";
-import { listRefusedCells } from "./matrix/further-rows.ts";
 import { gathered } from "./matrix/matrix-runs.ts";
 import { canLoadAgain } from "./matrix/matrix-source.ts";
+import { listRefusedCells } from "./matrix/refused-rows.ts";
 
 /** The options that say how the protocol is explored. */
 interface DocsGiven extends Given<typeof everyCrisisOptions> {

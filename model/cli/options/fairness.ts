@@ -5,6 +5,7 @@ import { type Fairness, fair, type Obligation, unfair } from "../../../spec/fair
 import { InputError, type LivenessResult, type StaysAfter, type Verdict } from "../../checker/index.ts";
 import { completeFairness } from "../../checker/semantics/check-fairness.ts";
 import { counted } from "../../output/text/words.ts";
+import { cutToOneTurn } from "../../output/trace/fold/one-turn.ts";
 import type { Given } from "./options.ts";
 
 /** The option `--fairness`. */
@@ -106,8 +107,8 @@ export function fairnessInWords({ durations, ...owed }: Fairness): string {
 export function breachInWords({ steps = 0, trace }: Pick<Verdict, "steps" | "trace">): string {
   const from = trace?.repeatsFrom;
   if (from === undefined) return `violated: ${after(steps)}it can no longer become true`;
-  if (from === steps) return `violated: ${after(steps)}nothing happens any more`;
-  const repeating = steps - from;
+  if (from === steps) return `violated: ${after(steps)}nothing happens any more (a deadlock)`;
+  const repeating = cutToOneTurn(trace!).steps.length - from;
   return `violated: a loop of ${counted(repeating, "step")}${from === 0 ? "" : ` after ${counted(from, "step")}`}`;
 }
 

@@ -35,13 +35,13 @@ export default {
 const splitBrain = "two processes can lead at once, and no epoch tells them apart";
 
 test.each([
-  ["none", "", "Nothing tested"],
-  ["other", 'always("true", () => true)', "Passed with warnings"],
-])("A split brain is named although no claim is about it: %s", async (name, claims, label) => {
+  ["none", "", "Undecided", 3],
+  ["other", 'always("true", () => true)', "Passed", 0],
+])("A split brain is named although no claim is about it: %s", async (name, claims, label, expected) => {
   const file = save(name, { claims });
   const { status, text } = await run(`check ${file}`);
-  expect(status).toBe(0);
-  expect(text).toContain(`${label} (exit status 0): ${splitBrain};`);
+  expect(status).toBe(expected);
+  expect(text).toContain(`${label} (exit status ${expected}): ${splitBrain};`);
   const [, next] = /npx interregnum (check .*\S)/.exec(text)!;
   expect(await run(next!)).toMatchObject({ status: 1, text: expect.stringContaining("at most one leads: violated") });
 });

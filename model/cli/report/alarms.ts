@@ -3,8 +3,8 @@ import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
+import { isUntested } from "../../checker/decide/index.ts";
 import type { Decision, Verdict } from "../../checker/index.ts";
-import { isUntested } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
 /** Whether a user's protocol has a deadlock. Several built-in algorithms elect only once, and promise no more. */
@@ -28,12 +28,18 @@ export function describeLeaders({ verdicts }: Decision, { model, hasSplitBrain }
 /** The worst way in which it fails to recover, if a search has shown one. The order is that of the matrix. */
 export function describeRecovery(result: Decision, advice: Advice): string | undefined {
   const { verdicts } = result;
-  if (isStuck(result, advice)) return "the protocol can get stuck without a leader";
+  if (isStuck(result, advice)) return "the protocol can get stuck without a leader (a deadlock)";
   if (isViolated(verdicts, oneCanLeadAgain())) return "it can get stuck, and never have exactly one leader again";
   if (verdicts.some(({ claim, verdict }) => isSteppingDown(claim) && verdict === "violated"))
     return "a leader can stay although its epoch is outdated";
-  const loops = isViolated(verdicts, oneLeadsForGood()) || isViolated(verdicts, oneLeadsAgainAndAgain());
-  return loops ? "a run can go on forever without one lasting leader (a livelock)" : undefined;
+  const names = [oneLeadsForGood().name, oneLeadsAgainAndAgain().name];
+  const endless = verdicts.filter(({ claim, verdict }) => names.includes(claim) && verdict === "violated");
+  if (endless.some(endsInDeadlock)) return "a run can stop without exactly one leader (a deadlock)";
+  return endless.length > 0 ? "a run can go on forever without one lasting leader (a livelock)" : undefined;
+}
+
+function endsInDeadlock({ trace }: Verdict): boolean {
+  return trace !== undefined && trace.repeatsFrom === trace.steps.length;
 }
 
 /** Both findings, before the count of the claims. If that count names the only violated claim, it says enough of two leaders. */

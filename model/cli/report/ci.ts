@@ -3,27 +3,35 @@
 import { type Decision, type Exploration, judge, type Verdict } from "../../checker/index.ts";
 import { claimInWords, nameVerdict } from "../../output/text/claims.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
+import { reasonsInWords } from "../../output/text/reasons.ts";
 import { printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
 import { element, text } from "../../output/trace/svg/elements.ts";
 import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
 import { describeBounds, describeLeftOut, holdsWithinChosenBounds } from "./left-out.ts";
+import { judgeCheck } from "./status.ts";
 import type { Advice } from "./summary.ts";
 import { describeSkipped } from "./verdicts.ts";
 
 /** The result of a claim as that of a test: a reason if it failed or was not decided. */
 function describeTest(
   verdict: Verdict,
+  decision: Decision,
   { isNamed = false }: Advice,
 ): { readonly failed?: string; readonly skipped?: string } {
   const { verdict: name, steps, kind, failed, notTested } = verdict;
   if (notTested !== undefined) return { skipped: `not tested: ${reasonInWords(notTested)}` };
   // The exit status gives no pass for these bounds either.
   if (holdsWithinChosenBounds(verdict)) return { skipped: `undecided beyond ${describeBounds(verdict.bounds!)}` };
-  if (name.startsWith("holds")) return {};
   if (name === "undecided") return { skipped: "undecided" };
-  if (judge({ verdicts: [verdict], stopped: null }, { countsUnclaimed: isNamed }).outcome === "passed") {
+  const alone = { ...decision, verdicts: [verdict] };
+  if (name.startsWith("holds")) {
+    // The other reasons are about the whole check.
+    const reason = judgeCheck(alone).reasons?.find((one) => one !== "nothing tested" && one !== "unfinished");
+    return reason === undefined ? {} : { skipped: `undecided: ${reasonsInWords[reason]}` };
+  }
+  if (judge(alone, { countsUnclaimed: isNamed }).outcome !== "failed") {
     return { skipped: kind === "sometimes" ? "not tested: outside its premises" : "violated outside its premises" };
   }
   if (kind === "sometimes") return { failed: "violated: it never happens" };
@@ -40,7 +48,7 @@ export function junitOf(decision: Decision, advice: Advice, seconds: number): st
   const tests = verdicts.map((verdict): Test => {
     const { claim, kind, trace } = verdict;
     const lines = trace === undefined ? [] : traceLines(trace, junitPage);
-    return { classname: algorithm, name: claimInWords(claim, kind), lines, ...describeTest(verdict, advice) };
+    return { classname: algorithm, name: claimInWords(claim, kind), lines, ...describeTest(verdict, decision, advice) };
   });
   const notes = [...describeSkipped(advice), ...(advice.caveats ?? []), ...describeLeftOut(decision)];
   return writeJunit(algorithm, tests, notes, seconds);
@@ -96,13 +104,10 @@ export function writeJunit(
  *
  * @param file - the protocol's file, relative to the current directory; `undefined` for a built-in algorithm
  */
-export function annotationsOf(
-  { algorithm, verdicts }: Exploration,
-  advice: Advice,
-  file: string | undefined,
-): readonly string[] {
+export function annotationsOf(result: Exploration, advice: Advice, file: string | undefined): readonly string[] {
+  const { algorithm, verdicts } = result;
   return verdicts.flatMap((verdict) => {
-    const { failed } = describeTest(verdict, advice);
+    const { failed } = describeTest(verdict, result, advice);
     if (failed === undefined) return [];
     const where = file === undefined ? "" : `file=${property(file)},`;
     return [`::error ${where}title=${property(`${algorithm}: ${nameVerdict(verdict)}`)}::${data(failed)}`];

@@ -11,6 +11,7 @@ import { settingOptions } from "../options/scenario.ts";
 import { isStuck } from "./alarms.ts";
 import { listLimits } from "./limits.ts";
 import { describeResult, lacksOnlyBounds } from "./result.ts";
+import { judgeCheck } from "./status.ts";
 import type { Advice } from "./summary.ts";
 import { findFirstViolation, isExpected } from "./verdicts.ts";
 
@@ -44,6 +45,10 @@ const notRepeated = "claim claimed trace trace-out junit github graph vectors pr
 /** The options that describe the cluster and the model. Any other would remove a fault from the matrix, or a whole row. */
 const ofEveryRow: readonly string[] = ["nodes", "start", "requests", "set", "bound", "relative-epochs"];
 
+function isNotCheckpoint(option: string): boolean {
+  return option !== "checkpoint" && option !== "resume";
+}
+
 /** What to do next, and the arguments of the commands that do it. */
 function suggestNext(
   result: Decision,
@@ -69,11 +74,17 @@ function suggestNext(
     return ["try it with the fault", ["check", subject, ...typed((name) => `--${name}` !== removing)]];
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
-    return ["let it finish", ["check", subject, ...typed((name) => name !== "checkpoint" && name !== "resume")]];
+    return ["let it finish", ["check", subject, ...typed(isNotCheckpoint)]];
   if (advice.hasSplitBrain === true)
     return ["see the run with two leaders", [...again, "--claim", plainName(atMostOneLeads().name)]];
   if (isStuck(result, advice) && !options.some(([name]) => name === "recovers"))
     return ["see a run that stays without a leader", [...again, "--recovers"]];
+  const { reasons = [] } = judgeCheck(result, advice);
+  if (reasons.length === 1 && reasons[0] === "requests")
+    return [
+      "give the runs with a request a search of their own",
+      ["check", subject, ...typed(isNotCheckpoint), "--requests", "1"],
+    ];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
   if (stopped !== null && stopped !== "decided" && !hasOutlook && !lacksOnlyBounds(result)) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.

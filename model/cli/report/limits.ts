@@ -1,6 +1,6 @@
 /** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
 import { isRefutable } from "../../checker/decide/index.ts";
-import type { Decision } from "../../checker/index.ts";
+import type { Decision, Reason } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { describeMissingChance, describeRefutations } from "./bounds-trial.ts";
@@ -14,18 +14,22 @@ import {
   describeRequests,
   mayDependOnRequests,
 } from "./left-out.ts";
+import { judgeCheck } from "./status.ts";
 import type { Advice } from "./summary.ts";
 import { describeSkipped } from "./verdicts.ts";
 
 /** The sentences below the result. */
 export function listLimits(result: Decision, advice: Advice): readonly string[] {
   const { hasNotes = false, leftOut = [], caveats = [] } = advice;
+  // The result has said why it is no pass.
+  const { reasons = [] } = judgeCheck(result, advice);
+  const hasRequestLine = mayDependOnRequests(result) && (hasNotes || !reasons.includes("requests"));
   return [
     ...describeRefutations(result),
     ...describeProof(result, advice),
-    ...warnOfBounds(result),
+    ...warnOfBounds(result, reasons),
     ...(hasNotes ? describeAcceptance(result) : nameAssumptions(result)),
-    ...(mayDependOnRequests(result) ? (hasNotes ? [describeRequests([result])] : summariseRequests(result)) : []),
+    ...(hasRequestLine ? (hasNotes ? [describeRequests([result])] : summariseRequests(result)) : []),
     ...describeSkipped(advice),
     ...(leftOut.length === 0 ? [] : [`Not checked, since they are not promised here: ${quoteAll(leftOut)}.`]),
     ...caveats,
@@ -41,13 +45,14 @@ function describeProof({ algorithm }: Decision, { proved = [] }: Advice): readon
 }
 
 /** A sentence if the bounds leave no room for a second leader, or for the faults. */
-function warnOfBounds(result: Decision): readonly string[] {
+function warnOfBounds(result: Decision, said: readonly Reason[]): readonly string[] {
   const { trial, verdicts } = result;
   if (!verdicts.some(({ verdict }) => verdict === "holds within bounds" || verdict === "undecided")) return [];
   if (trial?.chance === "missing") return describeMissingChance(result);
   // The result names raised bounds.
-  const lacksFailover = trial?.raised === undefined && result.boundsWithoutFailover !== undefined;
-  const room = describeMissingRoom(result);
+  const lacksFailover =
+    trial?.raised === undefined && result.boundsWithoutFailover !== undefined && !said.includes("no failover");
+  const room = said.includes("no room") ? undefined : describeMissingRoom(result);
   return [
     ...(lacksFailover ? [`Warning: ${describeNarrowBounds(result)}. A failover may need higher bounds.`] : []),
     ...(room === undefined ? [] : [`Warning: ${room}. Raise that bound, or leave it out.`]),

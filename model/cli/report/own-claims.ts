@@ -1,7 +1,7 @@
 /** The results for the claims of a user's own protocol, in a cell of its matrix. */
 
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import { isOpenClaim } from "../../checker/decide/index.ts";
+import { isOpenClaim, isUntested } from "../../checker/decide/index.ts";
 import { type Exploration, judge, type Verdict } from "../../checker/index.ts";
 import { isBrokenPromise, type Mark, markOf, meanings } from "../../matrix/marks.ts";
 import type { Paint } from "../process/terminal.ts";
@@ -17,11 +17,6 @@ export function howToClaim(verdicts: readonly Verdict[]): string {
   const names = [...new Set(verdicts.map(({ claim }) => claim))];
   const example = names.includes(atMostOneLeads().name) ? ", as in atMostOneLeads(everythingBut())" : "";
   return `To claim ${names.length === 1 ? "it" : "them"} under every fault, set “under” to everythingBut()${example}.`;
-}
-
-/** Whether a claim holds only because nothing has put it to the test. */
-export function isUntested({ verdict, notTested, liveness }: Verdict): boolean {
-  return notTested !== undefined || (verdict.startsWith("holds") && liveness?.vacuous === "never called for");
 }
 
 /** The answer for an open claim, without regard to its premises. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { calm, everythingBut, leaderCrash, lostMessage } from "../../../spec/crisis.ts";
 import {
   calmScenario,
@@ -14,7 +15,7 @@ import { columns } from "../../output/text/layout.ts";
 import { plainly } from "../process/terminal.ts";
 import { endingLines } from "./ending.ts";
 import { reportOf, type Told } from "./report.ts";
-import { statusOf } from "./result.ts";
+import { statusOf } from "./status.ts";
 import { type Advice, describeExtent } from "./summary.ts";
 
 const base: Exploration = {
@@ -92,8 +93,8 @@ toy  A toy: 3 processes, no faults
 
   explored  40,091 states in 1.3 s
 
-No violation up to term 11. “term” keeps growing, so the checker chose this
-bound, and exits with status 3. To accept it as a pass, add
+Undecided (exit status 3): no violation was found up to term 11. “term” keeps
+growing, so the checker chose this bound. To accept it, add
 --bound state.term=11.
 
 Next, try every kind of fault: npx interregnum matrix toy`.slice(1),
@@ -110,14 +111,22 @@ const unfinished = { exhaustive: false, stopped: "states", verdicts: [verdict({ 
 
 test.each<[string, Partial<Decision>, Partial<Told>]>([
   ["Passed (exit status 0): 2 claims hold, 1 was not tested.", { verdicts: [verdict({}), verdict({}), untested] }, {}],
-  ["Nothing tested (exit status 0): “idle” was not tested.", { verdicts: [untested] }, {}],
+  [
+    "Undecided (exit status 3): no violation was found; “idle” was not tested. A pass needs",
+    { verdicts: [untested] },
+    {},
+  ],
   ["was not tested. A claim that --claim names must be tested.", { verdicts: [untested] }, { mustBeTested: ["idle"] }],
   ["Failed (exit status 1): “bad” is violated, 1 claim holds. Every", { verdicts: [verdict({}), broken] }, {}],
   ["Failed (exit status 1): “bad” never happens.", { verdicts: [{ ...broken, kind: "sometimes" }] }, {}],
   ["Passed (exit status 0): “safe” holds, 1 claim is not promised here.", { verdicts: [unseen, verdict({})] }, {}],
-  ["Interrupted (exit status 3): “bad” is violated.", { verdicts: [broken], stopped: "interrupted" }, {}],
+  ["Failed (exit status 1): “bad” is violated.", { verdicts: [broken], stopped: "interrupted" }, {}],
   ["Undecided (exit status 3): no violation was found; “safe” is undecided. Not finished", unfinished, {}],
-  ["No violation found (exit status 0): “safe” is undecided. That is no pass", unfinished, { isSmoke: true }],
+  [
+    "Passed (exit status 0): “safe” is undecided. No violation was found, which is enough for --smoke.",
+    unfinished,
+    { isSmoke: true },
+  ],
   ["up to term 11 were explored, too few for a verdict", { ...withinChosenBounds, ...unfinished }, {}],
   ["was checked up to term 11", { ...withinChosenBounds, verdicts: [broken, ...withinChosenBounds.verdicts!] }, {}],
 ])("the result says: %s", (words, result, more) => {
@@ -127,36 +136,30 @@ test.each<[string, Partial<Decision>, Partial<Told>]>([
 const split = verdict({ claim: "at most one leads", verdict: "violated", claimed: false });
 const fenced = verdict({ claim: "one leader per epoch" });
 
-test.each<[string, readonly Verdict[]]>([
-  ["Toy keeps its promises, but under partition two processes can lead at once, in different epochs.", [fenced]],
-  ["Toy keeps its promises, but under partition two processes can lead at once.", [verdict({})]],
+test.each<[string, string, readonly Verdict[]]>([
+  ["two processes can lead at once, in different epochs", "no promise is broken", [fenced]],
+  ["two processes can lead at once", "no promise is broken", [verdict({})]],
+  ["two processes can lead at once", "no promise was tested", [{ ...untested, claim: fenced.claim }]],
+  ["two processes can lead at once", "the promises are undecided", [{ ...fenced, verdict: "undecided" }]],
   [
-    "No promise was tested, but under partition two processes can lead at once.",
-    [{ ...untested, claim: fenced.claim }],
-  ],
-  [
-    "No broken promise was found, but under partition two processes can lead at once.",
-    [{ ...fenced, verdict: "undecided" }],
-  ],
-  [
-    "Toy keeps its promises, but under partition two processes can lead in the same epoch.",
+    "two processes can lead in the same epoch",
+    "no promise is broken",
     [verdict({}), { ...split, claim: fenced.claim }],
   ],
-])("outside the premises, the result begins: %s", (sentence, others) => {
-  const scenario = { ...calmScenario, partitions: 1 };
-  const text = conclude({ scenario, verdicts: [split, ...others] }, { title: "Toy (Somebody, 1979)" });
-  expect(text.slice(0, text.indexOf(" The exit status is 1, because"))).toBe(sentence);
-  expect(text).toContain("add --claimed");
+])("outside the premises, the result says that %s, and that %s", (finding, promises, others) => {
+  const text = conclude({ scenario: { ...calmScenario, partitions: 1 }, verdicts: [split, ...others] });
+  expect(text.slice(0, text.indexOf(";"))).toBe(`Failed (exit status 1): ${finding}`);
+  expect(text).toContain(`not promised here, and ${promises}. To count only promises, add --claimed.`);
 });
 
 test("a deadlock of a user's protocol is in the first sentence, and the next step shows it", () => {
   const stuck = { verdicts: [verdict({})], deadEnd: trace(1) };
   const own = { isOwn: true };
-  expect(conclude(stuck, own)).toMatch(/^Passed with warnings \(exit status 0\): the protocol can get stuck/);
+  expect(conclude(stuck, own)).toMatch(/^Passed \(exit status 0\): the protocol can get stuck .* \(a deadlock\)/);
   expect(conclude({ ...stuck, ...withinChosenBounds }, own)).toMatch(/^[^.]+stuck/);
   expect(conclude({ ...stuck, verdicts: [split] }, own)).toMatch(/^[^.]+two processes[^.]+stuck/);
   expect(report(stuck, own)).toMatch(/check toy --recovers$/);
-  expect(conclude(stuck)).toMatch(/^Passed \(/);
+  expect(conclude(stuck)).toMatch(/^Passed \(exit status 0\): “safe” holds/);
 });
 
 test("one violation outside the premises has a short trace, unless a promise is broken", () => {
@@ -173,7 +176,7 @@ test("one violation outside the premises has a short trace, unless a promise is 
 test("an unfinished result also names the bounds of its scenario", () => {
   const scenario = { ...calmScenario, bounds: { log: 1 } };
   expect(conclude({ ...withinChosenBounds, scenario })).toMatch(
-    /^No violation up to log 1 and term 11\..* chose term 11,/,
+    /^Undecided .* no violation was found up to log 1 and term 11\..* chose term 11\./,
   );
   const verdicts = [...unfinished.verdicts, verdict({ verdict: "holds within bounds" })];
   expect(conclude({ ...unfinished, scenario, verdicts })).toContain("was checked up to log 1.");
@@ -189,7 +192,7 @@ test.each(["decided", "interrupted"] as const)(
       verdicts,
     });
     const text = conclude({ ...within(9), stopped, trial: { refutations: [], recorded: { ...base, ...within(4) } } });
-    expect(text.match(/term (≤ )?\d/g)).toEqual([expect.stringMatching(/4$/)]);
+    expect([...new Set(text.match(/term (≤ )?\d/g))]).toEqual([expect.stringMatching(/4$/)]);
   },
 );
 
@@ -211,18 +214,57 @@ test("beside a violation, only the notes show the run to a witness", () => {
   expect(report({ verdicts }, notes)).toContain("Example of");
 });
 
-test("a claim that may loop is not called a pass, although the status is 0", () => {
+test("a claim that may loop is no pass", () => {
   const longWalk = { trace: trace(1), steps: 900, scenario: calmScenario };
-  expect(conclude({ verdicts: [verdict({ longWalk })] })).toMatch(/^Open \(exit status 0\): “safe” may loop/);
+  expect(conclude({ verdicts: [verdict({ longWalk })] })).toMatch(
+    /^Undecided \(exit status 3\): .* “safe” may loop.* --claim/,
+  );
 });
 
 test.each([
   [{ same: 1, withinBounds: 2 }, "Runs with 1 request are included. For more, add --requests 2."],
   [{ same: 0, withinBounds: 2 }, "Runs with requests were checked only within bounds. For more, add --requests 1."],
-  [{ same: 0, withinBounds: 0 }, "Runs with requests are not decided. For more, add --requests 1."],
 ])("one line speaks of requests, and the weakest claim counts: %j", (withRequests, line) => {
   const verdicts = [verdict({ withRequests: { same: 3, withinBounds: 3 } }), verdict({ claim: "b", withRequests })];
-  expect(report({ verdicts, requests: { explored: 1, tried: 3 } }).match(/.*request.*/g)).toEqual([line]);
+  const scenario = { ...calmScenario, bounds: { term: 2 } };
+  expect(report({ scenario, verdicts, requests: { explored: 1, tried: 3 } }).match(/Runs with.*/g)).toEqual([line]);
+});
+
+test("undecided runs with requests are no pass, and the report says so once", () => {
+  const result = {
+    verdicts: [verdict({ withRequests: { same: 0, withinBounds: 0 } })],
+    requests: { explored: 0, tried: 1 },
+  };
+  expect(conclude(result)).toMatch(/^Undecided .* Runs with requests are not decided\. .* add --requests 0\./);
+  expect(conclude(result).match(/Runs with/g)).toHaveLength(1);
+  expect(report(result)).toMatch(/check toy --requests 1$/);
+});
+
+test("a pass says in one sentence what it covers", () => {
+  const scenario = { ...calmScenario, crashes: 1, bounds: { term: 2 } };
+  const verdicts = [verdict({ verdict: "holds within bounds", withRequests: { same: 2, withinBounds: 2 } })];
+  expect(conclude({ scenario, verdicts, requests: { explored: 2, tried: 2 } })).toContain(
+    "That covers 3 processes under crash, with up to 2 requests, within term ≤ 2.",
+  );
+  expect(conclude({ verdicts: [verdict({})] })).toContain("That covers 3 processes without faults.");
+});
+
+test("the result names only the faults of the run", () => {
+  const scenario = { ...calmScenario, crashes: 1, restarts: 1, partitions: 1 };
+  const crash = { ...trace(1).steps[0]!, action: { type: "crash", process: 1 } } as const;
+  const concludeFor = (run: Trace, claimed = true): string =>
+    conclude({ scenario, verdicts: [{ ...broken, trace: run, claimed }] });
+  expect(concludeFor(trace(1))).toContain("is violated. The run needs no fault.");
+  expect(concludeFor({ ...trace(1), steps: [crash] })).toContain("is violated. The run needs only crash.");
+  expect(concludeFor({ ...trace(1), steps: [crash] }, false)).toContain(": under crash “bad” is violated.");
+});
+
+test.each([
+  [1, "a run can stop without exactly one leader (a deadlock)"],
+  [0, "a run can go on forever without one lasting leader (a livelock)"],
+])("a run of one step that repeats from step %i: %s", (repeatsFrom, words) => {
+  const endless = { ...broken, claim: oneLeadsForGood().name, trace: { ...trace(1), repeatsFrom } };
+  expect(conclude({ verdicts: [endless] })).toContain(words);
 });
 
 test("the first line names the settings that are not the usual ones", () => {
@@ -388,10 +430,10 @@ test.each<[Partial<Exploration>, string]>([
   expect(conclude(result)).toContain(words);
 });
 
-test("the report warns of a bound that has no room for the faults", () => {
+test("a bound that has no room for the faults is no pass", () => {
   const verdicts = [verdict({ verdict: "holds within bounds" })];
-  expect(conclude({ verdicts, boundWithoutRoom: { inflight: 4, needed: 13 } })).toContain(
-    "Warning: inflight ≤ 4 cuts the faults short, since they need room for 13 messages.",
+  expect(conclude({ verdicts, boundWithoutRoom: { inflight: 4, needed: 13 } })).toMatch(
+    /^Undecided .* inflight ≤ 4 cuts the faults short, since they need room for 13 messages\. Raise that --bound/,
   );
 });
 
@@ -462,7 +504,7 @@ test.each([40, 80, 120])("no line is wider than a page of %i columns", (width) =
   expect(Math.max(...lines.map(columns))).toBeLessThanOrEqual(width);
 });
 
-test("the exit status: an interruption takes precedence over a violation, and a violation over everything else", () => {
+test("the exit status: a violation takes precedence over everything else", () => {
   const violated = verdict({ verdict: "violated" });
   const undecided = verdict({ verdict: "undecided" });
   const status = (verdicts: readonly Verdict[], stopped: Exploration["stopped"] = null): number =>
@@ -473,7 +515,8 @@ test("the exit status: an interruption takes precedence over a violation, and a 
   expect(status([undecided])).toBe(3);
   expect(status([], "states")).toBe(3);
   expect(status([verdict({})], "states")).toBe(3);
-  expect(status([violated], "interrupted")).toBe(3);
+  expect(status([violated], "interrupted")).toBe(1);
+  expect(status([verdict({})], "interrupted")).toBe(3);
 });
 
 const onOneLine = (text: string): string => text.replace(/\s+/g, " ");

@@ -7,6 +7,7 @@ import { describeLongRun } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import { type Folding, foldedLines } from "../../output/trace/fold/folded-lines.ts";
+import { cutToOneTurn } from "../../output/trace/fold/one-turn.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { fairnessInWords } from "../options/fairness.ts";
 import { describeScenarioBriefly, scenarioInWords } from "../options/scenario.ts";
@@ -162,7 +163,7 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
   for (const verdict of result.verdicts) {
     const { claim, kind } = verdict;
     const easier = onFifo?.verdicts.find((other) => other.claim === claim && other.trace !== undefined);
-    const { steps, trace } = easier ?? verdict;
+    const { steps = 0, trace } = easier ?? verdict;
     // Of the violations outside their premises, one is shown briefly, unless there is a broken promise to read.
     const isAside = isApart(verdict, told);
     if (trace === undefined || (isAside && verdict !== first)) continue;
@@ -170,10 +171,11 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     if (verdict.witnessOf !== undefined && hasViolation && told.hasNotes !== true) continue;
     const source = easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!;
     const length = lengthInWords(source, easier ?? verdict);
+    const count = trace.repeatsFrom === undefined ? steps : cutToOneTurn(trace).steps.length;
     const title = `${kind === "sometimes" ? "Example of" : "Counterexample to"} “${nameOf(verdict)}”`;
     lines.push(
       "",
-      ...hanging("", `${page.paint("bold", title)}, ${counted(steps ?? 0, "step")} (${length})`, page.width),
+      ...hanging("", `${page.paint("bold", title)}, ${counted(count, "step")} (${length})`, page.width),
       ...(words[claim] === undefined || words[claim] === claim
         ? []
         : hanging("  ", printable(words[claim]), page.width)),

@@ -1,16 +1,24 @@
 /** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
-import { isAboutRuns, isFinished, isOpenClaim, isRefutable } from "../../checker/decide/index.ts";
-import { type Decision, type Exploration, judge, type Scenario, type Verdict } from "../../checker/index.ts";
+import { isAboutRuns, isFinished, isRefutable, isUntested } from "../../checker/decide/index.ts";
+import { type Decision, judge, type Reason, type Scenario, type Verdict } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
-import { counted, listed, printable } from "../../output/text/words.ts";
-import type { ExitStatus } from "../process/stage.ts";
+import { capitalize, counted, listed, printable } from "../../output/text/words.ts";
 import type { Paint } from "../process/terminal.ts";
 import { describeAlarms } from "./alarms.ts";
+import { describeCoverage } from "./coverage.ts";
 import { describeGrowth, growthInWords } from "./growth.ts";
-import { countRequests, holdsWithinChosenBounds, isForAllTermsWithoutRequests, writeBounds } from "./left-out.ts";
-import { isUntested } from "./own-claims.ts";
+import {
+  countRequests,
+  describeMissingRoom,
+  describeNarrowBounds,
+  holdsWithinChosenBounds,
+  isForAllTermsWithoutRequests,
+  writeBounds,
+} from "./left-out.ts";
+import { describeNeededFaults } from "./needed-faults.ts";
+import { exitStatuses, judgeCheck, labelResult } from "./status.ts";
 import {
   type Advice,
   describeExtent,
@@ -20,27 +28,7 @@ import {
   restsOnRecorded,
 } from "./summary.ts";
 import { describeUnpromised } from "./unpromised.ts";
-import { isExpected, nameOf } from "./verdicts.ts";
-
-/**
- * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
- *
- * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
- * @param named - the claims that were asked for by name. If one of them was not tested, the question is still open
- */
-export function statusOf(result: Exploration, isSmoke = false, named: readonly string[] = []): ExitStatus {
-  const { outcome } = judge(result, { countsUnclaimed: true, mustBeTested: named, isSmoke });
-  return result.stopped === "interrupted" ? 3 : ({ passed: 0, failed: 1, open: 3 } as const)[outcome];
-}
-
-/** The label of a pass in which a user's protocol can get stuck, or can have two leaders. */
-export const passedWithWarnings = "Passed with warnings";
-
-/** The words that begin a result, such as `Failed (exit status 1):`. */
-export function labelResult(word: string, status: ExitStatus, paint: Paint): string {
-  const colour = word === "Passed" ? "green" : word === "Failed" ? "red" : "yellow";
-  return `${paint("bold", paint(colour, word))} (exit status ${status}):`;
-}
+import { findFirstViolation, isExpected, nameOf } from "./verdicts.ts";
 
 /** Whether only the bounds that the checker has chosen keep a decision from a pass. */
 export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boolean {
@@ -55,51 +43,83 @@ export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boole
 
 /** The result of `check`, and how far the searches went. Each text begins a line. */
 export function describeResult(result: Decision, advice: Advice, paint: Paint): readonly string[] {
-  const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
-  const alarms = describeAlarms(result, advice);
-  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, alarms, paint)];
-  const isExcused = status !== statusOf(result, false, advice.mustBeTested);
-  const word = isExcused ? "No violation found" : chooseWord(result, status);
-  const opening = word === "Undecided" && result.verdicts.length > 0 ? "no violation was found; " : "";
-  const counts = `${opening}${tally(result.verdicts) || "there is no claim to check"}`;
-  const label = labelResult(word === "Passed" && alarms ? passedWithWarnings : word, status, paint);
-  const isUnpromised = status === 1 && advice.isNamed !== true && judge(result).failed.length === 0;
-  const sentences = isUnpromised
-    ? [paint("bold", describeUnpromised(result, advice)), explainUnpromised(result)]
-    : [
-        `${label} ${alarms ? `${alarms}; ` : ""}${counts}.`,
-        ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
-      ];
-  const allTerms = describeAllTerms(result);
+  const { outcome, reasons = [] } = judgeCheck(result, advice);
+  const label = labelResult(exitStatuses[outcome], paint);
+  const explanations = reasons.flatMap((reason) => explainReason(reason, result, advice));
+  if (outcome === "open" && lacksOnlyBounds(result) && reasons.includes("chosen bounds"))
+    return [[label, describeChosenBounds(result, describeAlarms(result, advice)), ...explanations].join(" ")];
+
+  const isSmokePass = outcome === "passed" && judgeCheck(result, { ...advice, isSmoke: false }).outcome === "open";
+  const isWholePass = outcome === "passed" && !isSmokePass;
+  const isUnpromised = outcome === "failed" && advice.isNamed !== true && judge(result).failed.length === 0;
+  const sentences = [
+    isUnpromised ? describeUnpromised(result, advice) : describeVerdicts(result, advice),
+    ...explanations,
+    ...(isSmokePass ? ["No violation was found, which is enough for --smoke."] : []),
+  ];
+  const allTerms = describeAllTerms(result, isWholePass);
   const isSaid = allTerms.length > 0 && findDecidingSearch(result).isOneGraph === true && advice.hasNotes !== true;
-  const scope = isSaid ? [] : describeScope(result, advice);
-  return [...(isUnpromised ? sentences : [sentences.join(" ")]), ...scope, ...allTerms];
-}
-
-/** Why the status is 1, although no promise is broken. */
-function explainUnpromised({ verdicts }: Decision): string {
-  const counting = verdicts.filter(isExpected);
-  const violated = tally(counting.filter(({ verdict }) => verdict === "violated"));
-  const open = tally(counting.filter(isOpenClaim));
   return [
-    `The exit status is 1, because it also counts what is not promised here: ${violated}.`,
-    ...(open === "" ? [] : [`Besides, ${open}.`]),
-    "To count only promises, add --claimed.",
-  ].join(" ");
+    [label, ...sentences].join(" "),
+    ...(isUnpromised ? [] : describeNeededFaults(findFirstViolation(result.verdicts)?.trace, result.scenario)),
+    ...(isWholePass ? [describeCoverage(result)] : []),
+    ...(isSaid ? [] : describeScope(result, advice)),
+    ...allTerms,
+  ];
 }
 
-/** What a verdict for all terms covers, if there is one. */
-function describeAllTerms(result: Decision): readonly string[] {
+/** The sentence after the label: two leaders or a deadlock in plain words, and then the count of the claims. */
+function describeVerdicts(result: Decision, advice: Advice): string {
+  const isOpen = judgeCheck(result, advice).outcome === "open" && result.verdicts.length > 0;
+  const parts = [
+    describeAlarms(result, advice),
+    isOpen ? "no violation was found" : undefined,
+    tally(result.verdicts) || "there is no claim to check",
+  ];
+  return `${parts.filter((part) => part !== undefined).join("; ")}.`;
+}
+
+/** Why the result is no pass, and the option that helps. Nothing if the count of the claims or the scope says it. */
+function explainReason(reason: Reason, result: Decision, { missingFault }: Advice): readonly string[] {
+  switch (reason) {
+    case "interrupted":
+      return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
+        ? ["What holds is only provisional."]
+        : [];
+    case "may loop":
+      return ["A long run is no verdict, but it rules out a pass. To check only other claims, name them with --claim."];
+    case "no room":
+      return [`The bound ${describeMissingRoom(result)}. Raise that --bound, or leave it out.`];
+    case "no failover":
+      return [`${capitalize(describeNarrowBounds(result)!)}. Give a higher --bound, so that a second election fits.`];
+    case "requests":
+      return ["Runs with requests are not decided. To leave them out, add --requests 0."];
+    case "not tested":
+      return missingFault === undefined
+        ? ["A claim that --claim names must be tested."]
+        : [`The crisis was not tried, since ${describeMissingFault(missingFault)}.`];
+    case "nothing tested":
+      return missingFault === undefined ? ["A pass needs a tested claim: add one, or choose another --crisis."] : [];
+    default:
+      return [];
+  }
+}
+
+/**
+ * What a verdict for all terms covers, if there is one.
+ *
+ * @param isCovered - whether another sentence names the processes and the faults
+ */
+function describeAllTerms(result: Decision, isCovered: boolean): readonly string[] {
   const { verdicts, scenario, stopped } = result;
   const fields = [...new Set(verdicts.flatMap((one) => (one.verdict === "holds" && one.trackedFields) || []))];
   if (fields.length === 0 || stopped === "interrupted") return [];
   const processes = counted(scenario.nodes, "process", "processes");
   const faults = hazards(scenario).length === 0 ? "without faults" : "with these faults";
   if (verdicts.some((one) => isRefutable(one) && one.verdict !== "holds"))
-    return [`What holds for all terms was checked only for ${processes}, and ${faults}.`];
-  return [
-    `${nameFollowedCode(result)} only compares, copies and raises ${quoteAll(fields)}, so every term is covered. But that is only for ${processes}, and ${faults}.`,
-  ];
+    return isCovered ? [] : [`What holds for all terms was checked only for ${processes}, and ${faults}.`];
+  const why = `${nameFollowedCode(result)} only compares, copies and raises ${quoteAll(fields)}, so every term is covered.`;
+  return [isCovered ? why : `${why} But that is only for ${processes}, and ${faults}.`];
 }
 
 /** The subject of a sentence on the code that the tracker has followed. More requests may reach other code. */
@@ -109,15 +129,6 @@ function nameFollowedCode({ verdicts, scenario, requests }: Decision): string {
   const counts = tracked.map(({ withRequests }) => withRequests?.same ?? 0);
   const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
   return most === 0 ? "Without requests, your code" : `With ${countRequests(most)}, your code`;
-}
-
-function chooseWord({ verdicts, stopped }: Decision, status: ExitStatus): string {
-  if (stopped === "interrupted") return "Interrupted";
-  if (status === 1) return "Failed";
-  if (status === 3) return "Undecided";
-  const claims = verdicts.filter(isExpected).filter(({ witnessOf }) => witnessOf === undefined);
-  if (claims.some(isOpenClaim)) return "Open";
-  return claims.every(isUntested) ? "Nothing tested" : "Passed";
 }
 
 /** What a tally says of one claim and of several, the worst first. */
@@ -138,7 +149,8 @@ function findOutcome(one: Verdict): keyof typeof outcomes {
   if (one.verdict === "violated")
     return !isExpected(one) ? "untested" : one.kind === "sometimes" ? "unseen" : "violated";
   if (one.verdict === "undecided" && !isExpected(one)) return "unpromised";
-  if (isOpenClaim(one)) return (one.longRun ?? one.longWalk) === undefined ? "undecided" : "looping";
+  if ((one.longRun ?? one.longWalk) !== undefined) return "looping";
+  if (one.verdict === "undecided") return "undecided";
   if (isUntested(one)) return "untested";
   if (one.verdict !== "holds") return "bounded";
   if (isForAllTermsWithoutRequests(one)) return "withoutRequests";
@@ -161,42 +173,16 @@ export function tally(verdicts: readonly Verdict[]): string {
   return parts.join(", ");
 }
 
-/** A sentence if the status is not the one that the verdicts suggest. */
-function explainStatus(
-  result: Decision,
-  status: ExitStatus,
-  { mustBeTested, missingFault }: Advice,
-): readonly string[] {
-  if (result.stopped === "interrupted")
-    return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
-      ? ["What holds is only provisional."]
-      : [];
-  if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
-    return ["A long run is no counterexample, so it does not change the status."];
-  if (status === 3 && missingFault !== undefined)
-    return [`The crisis was not tried, since ${describeMissingFault(missingFault)}.`];
-  if (status === 3 && mustBeTested !== undefined && statusOf(result) === 0)
-    return ["A claim that --claim names must be tested."];
-  return [];
-}
-
-function describeChosenBounds(
-  { covered, growth, scenario }: Decision,
-  alarms: string | undefined,
-  paint: Paint,
-): string {
+function describeChosenBounds({ covered, growth, scenario }: Decision, alarms: string | undefined): string {
   const { bounds } = covered!;
   const isOne = Object.keys(bounds).length === 1;
   const areAll = Object.keys(scenario.bounds).every((name) => name in bounds);
   const which = !areAll ? nameBounds(bounds) : isOne ? "this bound" : "these bounds";
   const cause = growth?.field ? `“${printable(growth.field)}” keeps growing` : "There are too many states";
   return [
-    paint(
-      "bold",
-      `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}${alarms ? `, but ${alarms}` : ""}.`,
-    ),
-    `${cause}, so the checker chose ${which}, and exits with status 3.`,
-    `To accept ${isOne ? "it" : "them"} as a pass, add ${writeBounds(bounds).join(" ")}.`,
+    `no violation was found up to ${nameBounds({ ...scenario.bounds, ...bounds })}${alarms ? `, but ${alarms}` : ""}.`,
+    `${cause}, so the checker chose ${which}.`,
+    `To accept ${isOne ? "it" : "them"}, add ${writeBounds(bounds).join(" ")}.`,
   ].join(" ");
 }
 

@@ -1,30 +1,31 @@
 /** The result of a check in which only claims outside their premises are violated. */
-import { type Decision, judge, type Scenario } from "../../checker/index.ts";
-import { hazards } from "../../checker/semantics/scenario.ts";
-import { listed, printable } from "../../output/text/words.ts";
+import { listReasonsOfRow, testsPromise } from "../../checker/decide/index.ts";
+import type { Decision } from "../../checker/index.ts";
+import { counted } from "../../output/text/words.ts";
 import { describeLeaders, describeRecovery } from "./alarms.ts";
-import { isUntested } from "./own-claims.ts";
+import { nameFaultsOfRun } from "./needed-faults.ts";
+import { judgeCheck } from "./status.ts";
 import type { Advice } from "./summary.ts";
+import { findFirstViolation, nameOf } from "./verdicts.ts";
 
-/** What a reader wants to know first: whether the promises are kept, whether two can lead, and whether one stays. */
+/** What can happen and under which faults, what is known about the promises, and how to count only those. */
 export function describeUnpromised(result: Decision, advice: Advice): string {
+  const { failed } = judgeCheck(result);
   const findings = [describeLeaders(result, advice), describeRecovery(result, advice)].flatMap((one) => one ?? []);
-  const promises = describePromises(result, advice);
-  if (findings.length === 0) return `${promises}.`;
-  return `${promises}, but ${nameFaults(result.scenario)} ${findings.join(", and ")}.`;
+  const violated =
+    failed.length === 1 ? `“${nameOf(failed[0]!)}” is violated` : `${counted(failed.length, "claim")} are violated`;
+  const trace = findFirstViolation(result.verdicts)?.trace;
+  // The runs of several claims may need different faults.
+  const faults = failed.length === 1 && trace !== undefined ? `${nameFaultsOfRun(trace, result.scenario)} ` : "";
+  return [
+    `${faults}${[findings.join(", and "), violated].filter((part) => part !== "").join("; ")}.`,
+    `${failed.length === 1 ? "That claim is" : "They are"} not promised here, and ${describePromises(result)}.`,
+    "To count only promises, add --claimed.",
+  ].join(" ");
 }
 
-function describePromises(result: Decision, { title = "", isOwn }: Advice): string {
-  if (judge(result).outcome === "open") return "No broken promise was found";
-  // A title ends with its source.
-  const name = isOwn === true ? "Your protocol" : printable(title.replace(/ \(.*\)$|, \d{4}$/, ""));
-  const isTested = result.verdicts.some((one) => one.claimed && one.kind !== "sometimes" && !isUntested(one));
-  return isTested ? `${name} keeps its promises` : "No promise was tested";
-}
-
-/** Names a few faults in the words of the verdicts. The first line of the report has all of them. */
-function nameFaults(scenario: Scenario): string {
-  const all = hazards(scenario);
-  if (all.length === 0) return "even without faults";
-  return all.length <= 2 ? `under ${listed(all)}` : "under these faults";
+function describePromises(result: Decision): string {
+  if (listReasonsOfRow(result).length > 0) return "the promises are undecided";
+  const claims = result.verdicts.filter(({ kind }) => kind !== "sometimes");
+  return testsPromise({ ...result, verdicts: claims }) ? "no promise is broken" : "no promise was tested";
 }

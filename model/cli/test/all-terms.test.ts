@@ -37,7 +37,7 @@ describe("a correct election", () => {
     const { status, out } = await run("check", ...save("correct", following));
     expect(status).toBe(0);
     expect(out).toContain("✓ at most one leads: holds for all terms");
-    expect(out).toContain("only for 2 processes, and without faults");
+    expect(out).toContain("That covers 2 processes without faults.");
     expect(out).not.toContain("proved");
   });
 
@@ -128,7 +128,8 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
 
   test("is named by `check`, which speaks only of runs without requests", async () => {
     const { status, out } = await run("check", saveResetting());
-    expect(status).toBe(0);
+    expect(status).toBe(3);
+    expect(out).toContain("To leave them out, add --requests 0.");
     expect(out).toContain("✓ one leader per epoch: holds for all terms without requests");
     expect(out).not.toMatch(/for all terms(?! without requests)/);
     expect(out).toContain("Without requests, your code only compares");

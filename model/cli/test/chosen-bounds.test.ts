@@ -16,7 +16,7 @@ test("`matrix` names its bound, which `check` takes and confirms", async () => {
   const { out, status } = await recorded(["matrix", ...ballots, ...few, "--notes"]);
   expect(status).toBe(3);
   expect(out).toMatch(/^partition +\(?fenced ≤.*holds ≤ +seen\.ballot ≤ \d+$/m);
-  expect(out).toContain("Within bounds only (exit status 3): no promise is broken");
+  expect(out).toMatch(/Undecided \(exit status 3\): no broken promise was found\. The checker chose\sthe\sbounds/);
   const [, most] = /^state\.seen\.ballot ≤ (\d+): partition\.$/m.exec(out)!;
   const checked = await recordedAsJson(["check", ...ballots, "--bound", `state.seen.ballot=${most}`]);
   expect(checked).toMatchObject({ status: 0, byClaim: { "one leader per epoch": { verdict: "holds within bounds" } } });

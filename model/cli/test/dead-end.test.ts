@@ -50,7 +50,7 @@ test.each([
     const end = expect.objectContaining({ timers: {}, inbox: [], leadership: { leader: null, epoch: 1 } });
     expect(decision.deadEnd!.steps.at(-1)!.after.processes).toEqual([end, end]);
     expect(judge(decision).outcome).toBe("passed");
-    expect(describeLeftOut(decision).join()).toMatch(/Dead end: .* process \d times out: election\./);
+    expect(describeLeftOut(decision).join()).toMatch(/Deadlock: .* process \d times out: election\./);
   },
 );
 

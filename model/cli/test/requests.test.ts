@@ -83,7 +83,7 @@ describe("a lock that is unlocked on request", { tags: "long" }, () => {
 
   test("has ≤ with an atomic unlock, since the runs with a request are too many", async () => {
     const { status, out } = await run("matrix", saveLock("Release"), ...late);
-    expect(status).toBe(0);
+    expect(status).toBe(3);
     expect(out).toMatch(/late messages one ≤ .*holds ≤/);
     expect(out).toContain("≤ under late messages: some runs with requests are not decided.");
   });
@@ -115,7 +115,7 @@ describe("a request that gives too many states for any search", { tags: "long" }
   test("gives the cells of `matrix` and `docs` their ≤, unless requests are ruled out", async () => {
     const file = save("notes", source);
     const { status, out } = await run("matrix", file, ...calm);
-    expect(status).toBe(0);
+    expect(status).toBe(3);
     expect(out).toMatch(/calm one ≤ .*holds ≤ ≤ under calm: some runs with requests are not decided\./);
     expect((await run("matrix", file, ...calm, "--requests", "0")).out).not.toContain("≤");
     await run("docs", file, ...calm, "--out", "pages");
@@ -153,7 +153,7 @@ describe("a leader that never stays after a request", { tags: "long" }, () => {
 
   test("may loop in both columns, and the report leads to that run", async () => {
     const { status, out } = await run("matrix", save("restless", source), ...calm, "--trace");
-    expect(status).toBe(0);
+    expect(status).toBe(3);
     expect(out).toMatch(/calm one ≤ may loop may loop/);
     expect(out).toContain("It may loop even without faults, in a run with a request");
     expect(out).toContain("For a verdict, declare “epochs”");

@@ -51,7 +51,7 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
     const slip = program.replace(/node.elapsed == 0 or .*:/, 'event["type"] == "start":');
     writeFileSync(join(directory, "election.py"), slip);
     const row = run(directory, `${/npx interregnum (matrix .*)/.exec(page)![1]} --crisis calm --notes`);
-    expect(row.stdout.replaceAll("\n", " ")).toContain("Dead ends were found under: calm.");
+    expect(row.stdout.replaceAll("\n", " ")).toContain("Deadlocks were found under: calm.");
   });
 
   test("for etcd loses a committed entry if its adapter skips a sync", () => {

@@ -4,12 +4,12 @@ import { actionInWords } from "./actions.ts";
 import { namesIn } from "./names.ts";
 import { counted } from "./words.ts";
 
-/** A note on the first dead end of some decisions, if they have one. */
+/** A note on the first deadlock of some decisions, if they have one. */
 export function describeDeadEnd(all: readonly Decision[]): readonly string[] {
   const run = all.find(({ deadEnd }) => deadEnd !== undefined)?.deadEnd;
   if (run === undefined) return [];
   return [
-    `Dead end: after ${counted(run.steps.length, "step")} of one run, no process leads, no timer is set and no message is in flight. ${describeLastTimer(run)} If a setTimer is missing, the verdicts leave out all that would follow. To see a run that stays without a leader, use check with --recovers.`,
+    `Deadlock: after ${counted(run.steps.length, "step")} of one run, no process leads, no timer is set and no message is in flight. ${describeLastTimer(run)} If a setTimer is missing, the verdicts leave out all that would follow. To see a run that stays without a leader, use check with --recovers.`,
   ];
 }
 

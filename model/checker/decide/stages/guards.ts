@@ -11,7 +11,7 @@ import { countRuns } from "../count-runs.ts";
 import { findDeadEnd } from "../dead-end.ts";
 import { type Decision, findSource } from "../decision.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
-import { isReplacedWithin, isSoonReplaced, statesForAFailover } from "../replacement.ts";
+import { findReplacement, isReplacedWithin, isSoonReplaced, statesForAFailover } from "../replacement.ts";
 import { listCounterexamples } from "../replay.ts";
 import { hasRequests } from "../requests.ts";
 import { findMissingRoom } from "../room.ts";
@@ -40,7 +40,9 @@ export const givenBounds: Stage = {
     return wantsNotes(inquiry) && hasBounds && isAtStake && mayTimeOut(inquiry.model, decision);
   },
   *run(inquiry) {
-    if (!(yield* hasFailover(inquiry)) && !inquiry.isInterrupted)
+    if (yield* hasFailover(inquiry)) return;
+    // No bound is too narrow for a protocol that elects only once.
+    if ((yield* findReplacement(limitCalls(inquiry), inquiry.scenario)) !== null && !inquiry.isInterrupted)
       inquiry.decision = { ...inquiry.decision!, boundsWithoutFailover: inquiry.scenario.bounds };
   },
 };
@@ -89,11 +91,14 @@ function* hasFailover(inquiry: Inquiry): Generator<Progress, boolean> {
   // A note must not take far longer than the verdict.
   const maxStates = Math.min(statesForAFailover, Math.max(statesOfFirstLevels, 10 * inquiry.decision!.states));
   if (yield* isSoonReplaced(inquiry, scenario)) return true;
-  const { model, options, choice, decision } = inquiry;
-  // Beyond the bounds nearly every step is new, and a program repeats its whole run many times to test a new step.
+  return yield* isReplacedWithin(limitCalls(inquiry), scenario, maxStates);
+}
+
+/** Beyond the bounds nearly every step is new, and a program repeats its whole run many times to test a new step. */
+function limitCalls({ model, options, choice, decision }: Inquiry): Parameters<typeof findReplacement>[0] {
   const isProgram = findForeign(model.protocol) !== undefined;
   const limit = isProgram && { mostCalls: callsForANote * decision!.reducerCalls };
-  return yield* isReplacedWithin({ model, options, choice, ...limit }, scenario, maxStates);
+  return { model, options, choice, ...limit };
 }
 
 /** Whether a timeout could replace a leader: there is a leader, another process and a timer. */

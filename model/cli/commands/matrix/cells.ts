@@ -3,7 +3,7 @@
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../spec/claims/fencing.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
-import { findSource, isOpenClaim } from "../../../checker/decide/index.ts";
+import { findSource, isOpenClaim, isUntested } from "../../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
 import {
   type Decision,
@@ -44,7 +44,8 @@ import { breachInWords } from "../../options/fairness.ts";
 import { selectClaim, writeFairness } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
 import { describeIsolatedLeaders, holdsWithinChosenBounds } from "../../report/left-out.ts";
-import { isUntested, markOpen } from "../../report/own-claims.ts";
+import { nameFaultsOfRun } from "../../report/needed-faults.ts";
+import { markOpen } from "../../report/own-claims.ts";
 
 /** Where a cell stands, and what was explored for it. */
 export interface CellScope {
@@ -196,8 +197,15 @@ export interface BrokenPromise {
   readonly crisis: string;
   readonly claim: string;
   readonly title?: string;
+  /** The faults of its run, such as `under crash`. A part from an earlier version lacks them. */
+  readonly faults?: string;
   readonly words: string;
   readonly command: string;
+}
+
+/** The faults that break a promise, such as `under crash` or `without faults`. */
+export function nameFaults({ faults, crisis }: BrokenPromise): string {
+  return faults ?? `under ${crisis}`;
 }
 
 /** The claims that are violated within their premises. */
@@ -206,8 +214,18 @@ export function listBrokenPromises(entry: Entry, own: Decision): readonly Broken
     .failed.filter(({ kind }) => kind !== "sometimes")
     .map((verdict) => {
       const { words, command } = readClaim(entry, own, verdict).reason!;
-      const { claim, title } = verdict;
-      return { crisis: entry.crisis!, claim, ...(title !== undefined && { title }), words, command: command! };
+      const { claim, title, trace } = verdict;
+      const { scenario } = findSource(claim, own.trial) ?? own;
+      // The row “four nodes” differs from the others by more than its faults.
+      const size = scenario.nodes > 3 ? ` with ${scenario.nodes} processes` : "";
+      return {
+        crisis: entry.crisis!,
+        claim,
+        ...(title !== undefined && { title }),
+        ...(trace !== undefined && { faults: nameFaultsOfRun(trace, scenario) + size }),
+        words,
+        command: command!,
+      };
     });
 }
 

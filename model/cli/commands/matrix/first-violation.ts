@@ -6,11 +6,11 @@ import { searchEarly } from "../../../matrix/early-search.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { countAllRuns } from "../../../matrix/shared-runs.ts";
 import { hanging } from "../../../output/text/layout.ts";
-import { printable } from "../../../output/text/words.ts";
+import { capitalize, printable } from "../../../output/text/words.ts";
 import { memoryTaken } from "../../process/memory.ts";
 import { watched } from "../../process/progress.ts";
 import type { Terminal } from "../../process/terminal.ts";
-import { type BrokenPromise, listBrokenPromises } from "./cells.ts";
+import { type BrokenPromise, listBrokenPromises, nameFaults } from "./cells.ts";
 import type { RowAnswer } from "./matrix-task.ts";
 
 export interface EarlyViolation {
@@ -47,8 +47,9 @@ export function addEarlyViolation(answer: RowAnswer, { entry, found, broken }: E
 }
 
 /** Which row finds a bug first depends on the threads. So only that of the early search goes to standard output. */
-export function announce({ crisis, words, command }: BrokenPromise, isEarly: boolean, terminal: Terminal): void {
-  const text = printable(`Under ${crisis}, the promise ${words} To see the run:`);
+export function announce(broken: BrokenPromise, isEarly: boolean, terminal: Terminal): void {
+  const { words, command } = broken;
+  const text = printable(`${capitalize(nameFaults(broken))}, the promise ${words} To see the run:`);
   const lines = [...hanging("✗ ", text, terminal.width), printable(command)].join("\n");
   terminal.progress?.(null);
   if (isEarly) terminal.out(`${lines}\n`);

@@ -45,7 +45,7 @@ test("The first violated promise comes before all rows, with a command that show
   const options = "--safe --bound state.term=2 --crisis calm --crisis crash-and-partition";
   const { status, out } = await matrix(writeLease("a restart forgets the promise"), options);
   expect(status).toBe(1);
-  expect(out).toMatch(/^✗ Under crash and partition.*\ncalm .*\ncrash and partition [^\n]*✗/s);
+  expect(out).toMatch(/^✗ Under crash, restart and partition.*\ncalm .*\ncrash and partition [^\n]*✗/s);
   const shown = await interregnum(/^npx interregnum (.*)/m.exec(out)![1]!.split(" "));
   expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 32 steps") });
 });
@@ -82,22 +82,23 @@ describe("A small protocol", { tags: "gate" }, () => {
     });
   });
 
-  test("keeps its status if a further row is undecided, unless no other row was asked for", async () => {
+  test("is undecided if a further row is", async () => {
     const options = "--safe --max-states 5 --crisis failing-link";
     expect((await matrix(right + untracked, options)).status).toBe(3);
-    expect((await matrix(right + untracked, `${options} --crisis calm`)).status).toBe(0);
+    expect((await matrix(right + untracked, `${options} --crisis calm`)).status).toBe(3);
   });
 
-  test("keeps its status if it fails with four processes, and is told so", async () => {
+  test("fails if it breaks a promise with four processes", async () => {
     const junit = join(directory, "junit.xml");
-    const out = expect.stringMatching(/four nodes +two +✗.*does not change the exit status/s);
-    expect(await matrix(failsWithFour, `--safe --junit ${junit}`)).toMatchObject({ status: 0, out });
-    expect(readFileSync(junit, "utf8")).not.toContain("<failure");
+    const out = expect.stringMatching(/four nodes +two +✗/);
+    expect(await matrix(failsWithFour, `--safe --junit ${junit}`)).toMatchObject({ status: 1, out });
+    expect(readFileSync(junit, "utf8")).toContain("<failure");
+    expect((await matrix(failsWithFour, "--safe --nodes 3")).status).toBe(0);
   });
 
-  test("may refuse four processes", async () => {
+  test("ends with an error if it refuses four processes", async () => {
     const out = expect.stringMatching(/\nfour nodes +not tested .*only\s+three.*--crisis four-nodes/s);
-    expect(await matrix(refusesFour)).toMatchObject({ status: 0, out });
+    expect(await matrix(refusesFour)).toMatchObject({ status: 2, out });
     expect(JSON.parse((await matrix(refusesFour, "--safe --json")).out).refused).toMatchObject([
       { crisis: "four nodes" },
     ]);

@@ -14,6 +14,9 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 let files = 0;
 
+/** The status of a matrix in whose rows no claim is promised. */
+const nothingTested = 3;
+
 function save(source: string): string {
   const file = `./protocol-${files++}.mjs`;
   writeFileSync(join(directory, file), source);
@@ -147,19 +150,19 @@ describe("If the options remove only a part of the faults of a crisis", () => {
     expect(read("part.xml")).toContain(sentence);
     const { verdicts, missingPart } = JSON.parse((await run(`check ${file} ${options} --json`)).out);
     expect([verdicts[0].verdict, verdicts[0].notTested, missingPart]).toEqual(["holds", undefined, sentence]);
-    expect(await tabulate(`${file} ${options}`)).toEqual([0]);
+    expect(await tabulate(`${file} ${options}`)).toEqual([3]);
   });
 
   test("the matrix has the status of the remaining faults, also from its parts", async () => {
     const options = "--crisis crash-and-return --restarts 0";
-    expect((await run(`matrix ${file} ${options}`)).out).toContain("No row tested (exit status 0)");
+    expect((await run(`matrix ${file} ${options}`)).out).toMatch(/Undecided .* No\srow\swas\stested/);
     const throwing = save(write("atMostOneLeads()", `step: () => { throw new Error("no step"); },`));
     expect((await run(`matrix ${throwing} ${options}`)).status).toBe(2);
     const count = `step: (_, state) => [{ ...state, count: (state.count ?? 0) + 1 }, setTimer("beat")],`;
     const endless = `${save(write("atMostOneLeads(everythingBut())", count) + untracked)} ${options} --max-states 200`;
     const { status, out } = await run(`matrix ${endless}`);
     expect([status, out.replaceAll("\n", " ")]).toEqual([3, expect.stringContaining("options leave is unfinished")]);
-    for (const [asked, expected] of Object.entries({ [endless]: 3, [`${file} ${options}`]: 0 })) {
+    for (const [asked, expected] of Object.entries({ [endless]: 3, [`${file} ${options} --crisis calm`]: 0 })) {
       writeFileSync(join(directory, "rest.json"), (await run(`matrix ${asked} --shard 1/1 --json`)).out);
       expect((await run("merge rest.json")).status).toBe(expected);
     }
@@ -222,9 +225,9 @@ describe("If --crashing spares some processes under a leader crash", () => {
     "every command says if only followers can crash, and no row has an answer (%#)",
     async (file) => {
       const asked = `${file} --crisis leader-crash --crashing 2,3`;
-      for (const command of ["matrix", "check"]) {
+      for (const [command, expected] of Object.entries({ matrix: 3, check: 0 })) {
         const { status, out } = await run(`${command} ${asked}`);
-        expect([status, out.replaceAll("\n", " ")]).toEqual([0, expect.stringContaining(reason)]);
+        expect([status, out.replaceAll("\n", " ")]).toEqual([expected, expect.stringContaining(reason)]);
       }
       expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
     },
@@ -232,7 +235,10 @@ describe("If --crashing spares some processes under a leader crash", () => {
 
   test("the row has its answer if a leader can crash", async () => {
     expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([0, "one, stuck, holds"]);
-    expect(await tabulate(`${saveLock({})} --crisis leader-crash --crashing 3`)).toEqual([0, "one, recovers"]);
+    expect(await tabulate(`${saveLock({})} --crisis leader-crash --crashing 3`)).toEqual([
+      nothingTested,
+      "one, recovers",
+    ]);
   });
 });
 
@@ -319,7 +325,7 @@ export default {
 
   test("a liveness promise counts for its crash only if the claim names that, in every command", async () => {
     for (const [premise, status, answer] of [
-      ["leaderCrash", 0, "(violated)"],
+      ["leaderCrash", nothingTested, "(violated)"],
       ["storeCrash", 1, "violated"],
     ] as const) {
       const asked = `${saveLock({ claims: `oneLeadsForGood([calm, ${premise}])` })} --crisis store-crash`;
@@ -376,7 +382,7 @@ describe("If both the store and its clients may crash", () => {
   });
 
   test("another row shows the violation in brackets, unless a promise is broken", async () => {
-    expect(await tabulate(`${correct} --crisis calm --crashes 1`)).toEqual([0, "one, stuck, (violated)"]);
+    expect(await tabulate(`${correct} --crisis calm --crashes 1`)).toEqual([nothingTested, "one, stuck, (violated)"]);
     expect(await tabulate(`${faulty} --crisis calm --crashes 1`)).toEqual([1, "one, stuck, violated"]);
   });
 
@@ -402,7 +408,11 @@ describe("If a model declares epochs", () => {
   const rows = "--crisis calm --crisis leader-crash";
 
   test("it recovers although no leader has one", async () => {
-    expect(await tabulate(`${saveLock({ hasVersion: true })} ${rows}`)).toEqual([0, "one, recovers", "one, recovers"]);
+    expect(await tabulate(`${saveLock({ hasVersion: true })} ${rows}`)).toEqual([
+      nothingTested,
+      "one, recovers",
+      "one, recovers",
+    ]);
   });
 
   test("it does not recover if the leader that stays has a refused one", async () => {
@@ -412,7 +422,7 @@ describe("If a model declares epochs", () => {
       return type === "timeout" ? [{ ...state, leads: false }, send(1, {})] : [{ ...state, leads: true }];
     }, init: ({ self }) => ({ leads: self === 2, term: self === 2 ? 1 : 0 }),`;
     const file = save(write("", step, "epochs: { state: later, message: (message) => message },"));
-    expect(await tabulate(`${file} --crisis calm`)).toEqual([0, "one, refused"]);
+    expect(await tabulate(`${file} --crisis calm`)).toEqual([nothingTested, "one, refused"]);
   });
 });
 
@@ -426,17 +436,22 @@ test("The table, a comparison and JUnit all warn of a bound that has no room for
   const line = `matrix ${file} --safe --crisis late-messages --late-ticks 4 --bound inflight=3 --expect room.json`;
   const table = await run(`${line} --update`);
   const comparison = await run(`${line} --junit room.xml`);
+  expect(comparison.status).toBe(3);
   for (const text of [table.out, comparison.out, read("room.xml")])
     expect(text.replaceAll("\n", " ")).toContain("Bounds under late messages: inflight ≤ 3 cuts the faults short");
 });
 
 test("An open claim changes the status only within its premises", async () => {
-  const counting = `step: (_, state) => [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
+  // A process counts without end once it has heard nothing for three ticks, which needs a partition.
+  const counting = `timers: () => ({ beat: 1, silence: 3 }), step: ({ self }, state, { timer }) => {
+    if (self === 1) return [state, send(2, {}), send(3, {}), setTimer("beat")];
+    return [{ ...state, term: state.term + Number(timer === "silence") }, setTimer("silence")];
+  },`;
   const statusUnder = async (premises: string): Promise<number> => {
     const file = save(
       write(`atMostOneLeads(${premises})`, counting).replace("{ always,", "{ calm, always,") + untracked,
     );
-    const [status, row] = await tabulate(`${file} --crisis partition --safe --max-states 2`);
+    const [status, , row] = await tabulate(`${file} --crisis calm --crisis partition --safe --max-states 100`);
     expect(row).toMatch(/undecided\)?$/);
     return status;
   };

@@ -2,10 +2,12 @@
 
 import { accessSync, constants, existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { hasItsFault } from "../../../catalogue/entry.ts";
+import { listReasonsOfRow } from "../../../checker/decide/index.ts";
 import { InputError, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { formatMark, isBlank, isBrokenPromise, isFailure, isOpen } from "../../../matrix/marks.ts";
+import { reasonsInWords } from "../../../output/text/reasons.ts";
 import { reason } from "../../input/read-bytes.ts";
 import { readAs } from "../../options/every-crisis.ts";
 import { junitPage, type Test, writeJunit } from "../../report/ci.ts";
@@ -15,7 +17,6 @@ import { warnOfBounds } from "./below-table.ts";
 import { type Cell, listCells, nameCell, reasonLines } from "./cells.ts";
 import { type Difference, keyOf } from "./expect/compare.ts";
 import { describeDifference } from "./expect/report.ts";
-import { findWeight } from "./further-rows.ts";
 import type { GivenToMatrix } from "./matrix-options.ts";
 
 /** The result of a run of `matrix`. */
@@ -54,11 +55,9 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
   if (path === undefined) return;
   const { all, refused = [], seconds, isCutShort, differences, notes = [] } = outcome;
   const cells = [...all.flatMap(listCells), ...refused];
-  const entries = cells.map(({ entry }) => entry);
   const classname = cells[0]?.entry.row ?? "matrix";
   const tests = cells.map((cell): Test => {
-    const result =
-      rateMissing(cell) ?? (differences === undefined ? rate(cell, entries) : rateExpected(cell, differences));
+    const result = rateMissing(cell) ?? (differences === undefined ? rate(cell, all) : rateExpected(cell, differences));
     const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage, true);
     return { classname: cell.entry.row!, name: nameCell(cell), lines, ...result };
   });
@@ -79,14 +78,20 @@ function rateMissing({ entry, column, word, reason }: Cell): Result | undefined 
   return hasItsFault(entry) || column === "claim" ? undefined : { skipped: `${word}: ${reason!.words}` };
 }
 
-function rate(cell: Cell, entries: readonly Entry[]): Result {
+function rate(cell: Cell, all: readonly CellResult[]): Result {
   const { bounds, entry } = cell;
   const answer = formatMark(cell);
-  if (isBrokenPromise(cell) && findWeight(entry, entries) !== "nothing") return { failed: cell.reason!.words };
+  if (isBrokenPromise(cell)) return { failed: cell.reason!.words };
+  const hasThrown = cell.column === "leaders" && !all.some((found) => found.entry === entry);
+  if (hasThrown) return { failed: cell.reason!.words };
   if (isFailure(cell)) return { skipped: `${answer}, which counts only with --expect` };
   if (isOpen(cell) || isBlank(cell)) return { skipped: answer };
   const areChosen = Object.keys(bounds).some((name) => !(name in entry.scenario.bounds));
-  return areChosen ? { skipped: `undecided beyond ${describeBounds(bounds)}` } : {};
+  if (areChosen) return { skipped: `undecided beyond ${describeBounds(bounds)}` };
+  const own = all.find((found) => found.entry === entry)?.own;
+  const verdicts = own?.verdicts.filter(({ claim }) => claim === cell.claim) ?? [];
+  const [open] = own === undefined ? [] : listReasonsOfRow({ ...own, verdicts });
+  return open === undefined ? {} : { skipped: `undecided: ${reasonsInWords[open]}` };
 }
 
 function rateExpected(cell: Cell, differences: readonly Difference<Cell>[]): Result {

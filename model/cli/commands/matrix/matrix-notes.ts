@@ -23,8 +23,6 @@ import {
 import { howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { staysDown } from "../../report/report.ts";
 import { listCells } from "./cells.ts";
-import { findWeight } from "./further-rows.ts";
-import { isViolated } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
 
 /** The first advice for an open row. */
@@ -49,13 +47,7 @@ export function listWarnings(all: readonly CellResult[]): readonly string[] {
   const cells = all.flatMap(listCells);
   const isMostlyOpen = !isInterrupted && 2 * cells.filter(isBlank).length > cells.length;
   const nobody = all.every(({ exploration }) => isFinished(exploration)) ? "ever leads" : "was seen to lead";
-  const entries = all.map(({ entry }) => entry);
-  const uncounted = all.filter((found) => findWeight(found.entry, entries) === "nothing" && isViolated(found));
   return [
-    ...uncounted.map(
-      ({ entry: { crisis, scenario } }) =>
-        `The violation under ${crisis} does not change the exit status, since a protocol may be written for three processes. To make it count, add --nodes ${scenario.nodes}.`,
-    ),
     ...describeIsolation(all.flatMap(({ own }) => own ?? [])),
     ...(isInterrupted ? ["A search was interrupted, so rows and answers may be missing."] : []),
     ...(!isInterrupted && all.length > 0 && isLeaderless(all)
@@ -147,12 +139,12 @@ export function describeHarmlessFaults(all: readonly CellResult[]): readonly str
   return harmless.map(({ entry }) => describeHarmlessFault(entry.crisis!, entry.fault!.budget));
 }
 
-/** The first dead end, and the rows that have one. */
+/** The first deadlock, and the rows that have one. */
 function describeDeadEnds(all: readonly CellResult[]): readonly string[] {
   const listBoth = ({ own, exploration }: CellResult): readonly Decision[] => [own ?? exploration, exploration];
   const rows = all.filter((found) => listBoth(found).some(({ deadEnd }) => deadEnd !== undefined));
   const names = rows.map(({ entry }) => entry.crisis).join(", ");
-  return describeDeadEnd(rows.flatMap(listBoth)).map((note) => `${note} Dead ends were found under: ${names}.`);
+  return describeDeadEnd(rows.flatMap(listBoth)).map((note) => `${note} Deadlocks were found under: ${names}.`);
 }
 
 /** The searches that leave recovery undecided, with only what they say about the declarations of the model. */

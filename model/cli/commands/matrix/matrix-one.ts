@@ -11,7 +11,6 @@ import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
 import { translateParts } from "./earlier-parts.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
 import { announce } from "./first-violation.ts";
-import { findWeight, listRefusedCells } from "./further-rows.ts";
 import { readCall } from "./matrix-call.ts";
 import { asJson, rowsFor } from "./matrix-json.ts";
 import { writeMatrixJunit } from "./matrix-junit.ts";
@@ -24,6 +23,7 @@ import { type Gathered, sweepOf } from "./matrix-runs.ts";
 import { statusOfOne } from "./matrix-status.ts";
 import { GrowingTable } from "./matrix-table.ts";
 import { adviseNextStep } from "./next-step.ts";
+import { listRefusedCells } from "./refused-rows.ts";
 
 /** One protocol under every crisis. */
 export async function runOne(
@@ -53,8 +53,7 @@ export async function runOne(
   const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
   let announced: BrokenPromise | undefined;
   const onBroken = (broken: BrokenPromise, isEarly = false): void => {
-    const entry = job.entries.find(({ crisis }) => crisis === broken.crisis)!;
-    if (announced !== undefined || findWeight(entry, job.entries) === "nothing") return;
+    if (announced !== undefined) return;
     announced = broken;
     if (!given.json && expectation === undefined && given.shard === undefined) announce(broken, isEarly, terminal);
   };
@@ -88,19 +87,31 @@ export async function runOne(
     const isCutShort = wasInterrupted() || comparison?.isCutShort === true;
     writeMatrixJunit(given.junit, terminal.directory, { all, refused, seconds, notes, differences, isCutShort });
     if (comparison !== undefined) return comparison.status;
-    if (gathered.length < job.entries.length) return 3;
-    const status = statusOfOne(all, gathered, refused);
-    return status === 0 && wasInterrupted() ? 3 : status;
+    const lacksRows = gathered.length < job.entries.length;
+    const isOpen = isCutShort || lacksRows || hasOpenRest(gathered);
+    return statusOfOne(all, { refused, isAnnounced: announced !== undefined, isOpen });
   };
   const sweep = sweepOf({ ...question, ...job, onFound, onBroken, recorded: expectation?.recorded }, report);
   const status = await swept(sweep, given, command, { ...merging.context, terminal: table.terminal });
   if (given.json || expectation !== undefined || reported === undefined) return status;
   const isCutShort = wasInterrupted() || reported.length < job.entries.length;
-  const outcome = { all, refused, status, isCutShort, announced, rows: job.entries.length };
+  const outcome = {
+    all,
+    refused,
+    status,
+    isCutShort,
+    isRestOpen: hasOpenRest(reported),
+    announced,
+    rows: job.entries.length,
+  };
   const result = describeTable(outcome, terminal.paint);
   const next = given.trace ? [] : adviseNextStep(outcome, call, terminal.width);
   terminal.out(["", ...result.flatMap((sentence) => wrapped(sentence, terminal.width)), ...next].join("\n"));
   return status;
+}
+
+function hasOpenRest(rows: readonly Gathered[]): boolean {
+  return rows.some(({ answer }) => answer.isRestOpen);
 }
 
 function listDifferences({ differences }: Comparison): readonly unknown[] {

@@ -16,9 +16,9 @@ import { lacksUsualLink, whileIsolated } from "../../report/left-out.ts";
 import { markClaims } from "../../report/own-claims.ts";
 import { nameProved } from "./below-table.ts";
 import { type Cell, listCells, nameCell, reasonLines } from "./cells.ts";
+import { sortFailures } from "./failures.ts";
 import { listNotes, listWarnings } from "./matrix-notes.ts";
 import { isLeaderless } from "./matrix-table.ts";
-import { sortFailures } from "./next-step.ts";
 import { fillLines } from "./table-layout.ts";
 
 /** What is printed besides. */

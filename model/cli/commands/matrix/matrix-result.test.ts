@@ -30,25 +30,39 @@ const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
   [
-    /^Passed with warnings .*: it can get stuck under leader crash\. No promise is broken\. Only promises count .* --expect/,
+    /^Passed .*: it can get stuck under leader crash\. No promise is broken\. That covers .* Only promises count .* --expect/,
     write(alone),
     twoRows,
   ],
-  [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
+  [
+    /^Passed \(exit status 0\): no promise is broken\. That covers 3 processes under the faults of these 2 rows\.$/,
+    write(alone),
+    `${twoRows} --safe`,
+  ],
   [
     /^Failed .* under calm, leader crash; two leaders .* in every row\./,
     write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
     `${twoRows} --crisis partition --safe`,
   ],
-  [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
+  [/^Undecided .* No claim is both promised and tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
     /^Undecided .* unfinished\. To search one row much further, run check .* Still open: a promise and the number of leaders under partition\.$/,
     write(alone) + untracked,
     "--crisis calm --crisis partition --safe --max-states 2",
   ],
   [
-    /^Passed with three processes .* 1 promise is broken under four nodes, which does not count\.$/,
+    /^Failed .* 1 promise is broken under four nodes; two leaders/,
     write(alone, "init: ({ self }) => ({ leads: self % 3 === 1, term: 0 }),"),
+    "--crisis calm --crisis four-nodes --safe",
+  ],
+  [
+    /^Failed .* 1 promise is broken under partition; .* The run needs no fault\.$/,
+    write(alone, "init: () => ({ leads: true, term: 0 }),"),
+    "--crisis partition --safe",
+  ],
+  [
+    /^Error \(exit status 2\): the protocol throws, .* under four nodes\. .* add --nodes 3\./,
+    write(alone, 'step({ self }, state) { if (self > 3) throw new Error("only three"); return [state]; },'),
     "--crisis calm --crisis four-nodes --safe",
   ],
 ])("the result is %s", async (expected, source, options) => {
@@ -95,9 +109,7 @@ const handover = `step: ({ self }, state, { type }) =>
 test("a deadlock outside the premises is the first sentence, and the next step leads to its mildest fault", async () => {
   const rows = "--crisis calm --crisis partition --crisis lost-message";
   const paragraphs = await report(write("atMostOneLeads()", handover), rows);
-  expect(paragraphs.at(-2)).toMatch(
-    /^Passed with warnings \(exit status 0\): it can get stuck under [^.]*lost message/,
-  );
+  expect(paragraphs.at(-2)).toMatch(/^Passed \(exit status 0\): it can get stuck under [^.]*lost message/);
   expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
 });
 
@@ -119,9 +131,9 @@ test("an interrupted table keeps the violation that was announced, and counts th
   };
   const { status } = await recorded(["matrix", "./cut.mts"], { directory, out, interruptible: (work) => work(signal) });
   expect(printed.at(-1)!.replaceAll("\n", " ")).toMatch(
-    /Interrupted \(exit status 3\): so far, a promise is broken .* lacks 18 of 18 rows.* --claim whole$/,
+    /Failed \(exit status 1\): a promise is broken under partition\. .* lacks 18 of 18 rows.* --claim whole$/,
   );
-  expect(status).toBe(3);
+  expect(status).toBe(1);
 });
 
 test.each(["check --recovers", "matrix --trace"])("%s says why a deaf leader is no recovery", async (command) => {
@@ -134,7 +146,9 @@ test("a table that is as expected says how many failures it accepts", async () =
   writeFileSync(join(directory, "kept.mts"), write(alone));
   const args = `matrix ./kept.mts ${twoRows} --expect kept.json`.split(" ");
   await recorded([...args, "--update"], { directory });
-  expect((await recorded(args, { directory })).out).toBe("✓ As expected: 6 cells of kept.json. It accepts 1 failure.");
+  expect((await recorded(args, { directory })).out).toBe(
+    "Passed (exit status 0): as expected in 6 cells of kept.json. It accepts 1\nfailure.",
+  );
 });
 
 test("the column of leaders begins with the first row in which somebody leads", async () => {

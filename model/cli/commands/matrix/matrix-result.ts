@@ -1,20 +1,23 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 
 import { type Entry, hasItsFault, hasPartOfItsFault, isSearched, isVariant } from "../../../catalogue/entry.ts";
-import { registry } from "../../../catalogue/registry.ts";
+import type { Reason } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
-import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
+import { type Column, isBrokenPromise, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
+import { reasonsInWords } from "../../../output/text/reasons.ts";
 import { capitalize, counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
-import { labelResult, passedWithWarnings } from "../../report/result.ts";
+import { describeNeededFaults } from "../../report/needed-faults.ts";
+import { labelResult } from "../../report/status.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
-import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
-import { findWeight } from "./further-rows.ts";
-import { checkOneRow, listSearchesOfRow } from "./matrix-notes.ts";
+import { type BrokenPromise, type Cell, listCells, nameFaults } from "./cells.ts";
+import { isAlarming, sortFailures } from "./failures.ts";
+import { describeCoverage } from "./matrix-coverage.ts";
+import { checkOneRow } from "./matrix-notes.ts";
 import { isLeaderless } from "./matrix-table.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
-import { isUnfinished } from "./unfinished.ts";
+import { findPromises, isUnfinished, listReasons } from "./unfinished.ts";
 
 /** The end of a run without `--expect`. */
 export interface Outcome {
@@ -23,6 +26,8 @@ export interface Outcome {
   readonly status: ExitStatus;
   /** Whether the user has interrupted the run. */
   readonly isCutShort: boolean;
+  /** Whether a promise is open in a row that has only a part of its faults. */
+  readonly isRestOpen: boolean;
   /** The number of rows that were to be explored. */
   readonly rows: number;
   /** The first violation that was reported. After an interruption, its row may be missing. */
@@ -40,25 +45,15 @@ export function describeTable(outcome: Outcome, paint: Paint): readonly string[]
   const { all, refused } = outcome;
   const cells = all.flatMap(listCells).filter(({ column }) => column !== "leaders" || !isLeaderless(all));
   const table = { ...outcome, cells, entries: listEntries(all, refused) };
-  const [word, cause] = explainStatus(table);
-  const alarms = describeAlarms(table);
-  const label = labelResult(word === "Passed" && alarms !== "" ? passedWithWarnings : word, outcome.status, paint);
+  const [cause, ...details] = explainStatus(table);
+  const result = [labelResult(outcome.status, paint), joinResult(cause, describeAlarms(table), table), ...details];
   return [
-    `${label} ${joinResult(cause, alarms, table)}`,
+    result.join(" "),
+    ...(outcome.status === 0 ? [describeCoverage(all)] : []),
     ...describeUncounted(table),
     ...describeOpen(table),
     ...describeMissingFaults(table),
   ];
-}
-
-/** Whether a cell says *two* or *stuck*. */
-export function isGrave({ word }: Cell): boolean {
-  return word === "two" || word === "stuck";
-}
-
-/** Whether a user's own protocol has such a cell. The user must see it, even if it breaks no promise. */
-export function isAlarming(cell: Cell): boolean {
-  return isGrave(cell) && !Object.hasOwn(registry, cell.entry.algorithm);
 }
 
 /** These cells in words; empty if there is none. */
@@ -90,69 +85,94 @@ function describeAllTerms({ all, entries, isCutShort }: Table): string {
   return `the claims of ${holding.length} of ${counted(entries.length, "row")} hold for all terms`;
 }
 
-function explainStatus(table: Table): readonly [word: string, cause: string] {
-  const { all, refused, entries, status, isCutShort } = table;
+/** The sentence that gives the cause of the status, and any further ones. */
+function explainStatus(table: Table): readonly [cause: string, ...details: string[]] {
+  const { entries, status, isCutShort } = table;
+  if (status === 1) return [describeBroken(table), ...describeFirstRun(table), ...describeInterruption(table)];
+  if (status === 2) return describeError(table);
+  if (status === 0) return ["no promise is broken."];
+  if (isCutShort) return ["so far, no promise is broken.", ...describeInterruption(table)];
+  if (!entries.some(isSearched)) return ["the options remove the fault of every row."];
+  return ["no broken promise was found.", ...explainUndecided(table)];
+}
+
+function describeBroken(table: Table): string {
+  const { all, refused, announced } = table;
   const found = listBroken(all, refused);
-  const rows = [...new Set(found.map(([, entry]) => entry))];
+  if (found.length === 0) return `a promise is broken ${nameFaults(announced!)}.`;
   const promises = groupFindings(found).size;
+  const rows = [...new Set(found.map(([, entry]) => entry))];
   // Several promises may fail in different rows, which the lines below the table name.
-  const some = promises === 1 ? `1 promise is broken ${locate(rows, table)}` : `${promises} promises are broken`;
-  const broken = promises === 0 ? "no promise is broken" : some;
-  if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
-  if (status === 1) return ["Failed", `${broken}.`];
-  if (!entries.some(isSearched)) return ["Undecided", "the options remove the fault of every row."];
-  if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
-  const counting =
-    found.length === 0
-      ? broken
-      : `${counted(promises, "promise is", "promises are")} broken ${locate(rows, table)}, which does not count`;
-  if (status === 0) {
-    const isRecorded = entries.some(({ given }) => given === undefined);
-    if (found.length > 0) return ["Passed with three processes", `${counting}.`];
-    if (all.length === 0) return ["No row tested", "no promise is broken under the faults that the options leave."];
-    if (findRows(table, "claim", isPromisedAnd("may loop")).length > 0)
-      return ["Open", "no broken promise was found, but one may loop."];
-    if (isRecorded || findRows(table, "claim", isPromisedAnd("holds")).length > 0) return ["Passed", `${broken}.`];
-    return ["No promise tested", "no claim is both promised and tested in these rows."];
-  }
-  const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
-  const stops = unfinished.flatMap(listSearchesOfRow).map(({ stopped }) => stopped);
-  const known = found.length === 0 ? "no broken promise was found" : counting;
-  if (unfinished.length === 0 && entries.some(hasPartOfItsFault))
-    return [
-      "Undecided",
-      `${known}, but the search under the faults that the options leave is unfinished. ${checkOneRow}`,
-    ];
-  if (stops.includes("memory")) return ["Undecided", `${known}, but the memory was used up. Set a --bound.`];
-  if (stops.includes("interrupted"))
-    return ["Undecided", `${known}, but a search ran out of time. To allow more, raise --max-states.`];
-  const undecided = listUndecided(table);
-  const lacksOnlyBounds = (one: CellResult): boolean =>
-    !undecided.includes(one.entry) && listCells(one).some(({ isWithinBounds }) => isWithinBounds);
-  const undecidedRows = unfinished.filter((one) => !lacksOnlyBounds(one));
-  if (undecidedRows.length > 0 && undecidedRows.every((one) => writeBoundedCheck(one) !== undefined)) {
-    const place = locate(
-      undecidedRows.map(({ entry }) => entry),
-      table,
-    );
-    return [
-      "Undecided",
-      `${known}, but no leader was seen to be replaced ${place}, so the bounds do not count here. The command check accepts bounds that you give.`,
-    ];
-  }
-  if (undecidedRows.length > 0)
-    return ["Undecided", `${known}, but some searches are unfinished. ${checkOneRow} Or raise --max-states.`];
+  return promises === 1 ? `1 promise is broken ${locate(rows, table)}.` : `${promises} promises are broken.`;
+}
+
+/** Which faults the first broken promise needs, if they are fewer than those of its mildest row. */
+function describeFirstRun({ all }: Table): readonly string[] {
+  const first = sortFailures(all).find(isBrokenPromise);
+  return first === undefined ? [] : describeNeededFaults(first.reason?.trace, first.entry.scenario);
+}
+
+function describeError(table: Table): readonly [cause: string, ...details: string[]] {
+  const rows = [...new Set(table.refused.map(({ entry }) => entry))].filter(hasItsFault);
+  const mayNeedThree = rows.every(({ scenario, given }) => scenario.nodes > 3 && given?.includes("nodes") !== true);
   return [
-    found.length === 0 ? "Within bounds only" : "Undecided",
-    `${counting}, but the checker chose the bounds. ${checkOneRow} To accept the bounds, record the table with --expect FILE --update.`,
+    `the protocol throws, or refuses the scenario, ${locate(rows, table)}.`,
+    ...(mayNeedThree ? ["If it is written for three processes, add --nodes 3."] : []),
   ];
 }
 
-function describeInterruption({ entries, rows, announced }: Table, broken: string | undefined): string {
-  const early = announced && `a promise is broken under ${announced.crisis}`;
-  const missing =
-    rows === entries.length ? "" : ` The table lacks ${rows - entries.length} of ${counted(rows, "row")}.`;
-  return `so far, ${broken ?? early ?? "no promise is broken"}.${missing}`;
+function describeInterruption({ entries, rows, isCutShort }: Table): readonly string[] {
+  if (!isCutShort) return [];
+  const missing = `, so the table lacks ${rows - entries.length} of ${counted(rows, "row")}`;
+  return [`The run was interrupted${rows === entries.length ? "" : missing}.`];
+}
+
+/** A sentence for each reason that keeps the table from a pass, each followed by the option that helps. */
+function explainUndecided(table: Table): readonly string[] {
+  const { all, entries } = table;
+  const open = all.filter(isUnfinished);
+  if (open.length === 0 && table.isRestOpen)
+    return [`The search under the faults that the options leave is unfinished. ${checkOneRow}`];
+  if (open.length === 0)
+    return entries.some(hasPartOfItsFault) && all.length === 0
+      ? ["No row was tested, since the options remove a part of its faults. To search the rest, run check."]
+      : ["No claim is both promised and tested in these rows. Add a claim, or choose another --crisis."];
+  return [...new Set(open.map(findMainReason))].map((reason) => {
+    const rows = open.filter((found) => findMainReason(found) === reason);
+    const place = locate(
+      rows.map(({ entry }) => entry),
+      table,
+    );
+    return explainReason(reason, rows, place);
+  });
+}
+
+function findMainReason(found: CellResult): Reason {
+  return listReasons(found)[0]!;
+}
+
+/** @param place - where the rows are, such as `under calm` */
+function explainReason(reason: Reason, rows: readonly CellResult[], place: string): string {
+  if (rows.some((found) => findPromises(found)!.stopped === "memory"))
+    return `The memory was used up ${place}. Set a --bound.`;
+  const cause = `${capitalize(reasonsInWords[reason])} ${place}.`;
+  switch (reason) {
+    case "interrupted":
+      return `A search ran out of time ${place}. To allow more, raise --max-states.`;
+    case "may loop":
+      return `A promise may loop ${place}. To accept that, record the table with --expect FILE --update.`;
+    case "chosen bounds":
+      return `${cause} To accept them, record the table with --expect FILE --update.`;
+    case "no room":
+    case "no failover":
+      return `${cause} Give a higher --bound.`;
+    case "requests":
+      return `${cause} To leave them out, add --requests 0.`;
+    default:
+      return rows.every((found) => writeBoundedCheck(found) !== undefined)
+        ? `Since no leader was seen to be replaced ${place}, the bounds do not count here. The command check accepts bounds that you give.`
+        : `Some searches are unfinished. ${checkOneRow} Or raise --max-states.`;
+  }
 }
 
 /** The failures that break no promise, except for the alarms and those of variants, and what makes them all count. */
@@ -200,14 +220,6 @@ function describeMissingFaults({ entries }: Table): readonly string[] {
 
 function isOpenPromise(mark: Mark): boolean {
   return mark.isPromised && isOpen(mark);
-}
-
-function isPromisedAnd(word: Word): (mark: Mark) => boolean {
-  return (mark) => mark.isPromised && mark.word === word;
-}
-
-function listUndecided(table: Table): readonly Entry[] {
-  return [...findRows(table, "claim", isOpenPromise), ...findRows(table, "leaders", isOpen)];
 }
 
 function findRows({ cells }: Table, column: Column, isWanted: (cell: Cell) => boolean): readonly Entry[] {

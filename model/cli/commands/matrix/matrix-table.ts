@@ -13,8 +13,8 @@ import type { Paint, Terminal } from "../../process/terminal.ts";
 import { describeTicks, marksOf, paintMark } from "../../report/answers.ts";
 import { markClaims, paintClaims } from "../../report/own-claims.ts";
 import { listCells } from "./cells.ts";
-import { listRefusedCells } from "./further-rows.ts";
 import type { Gathered } from "./matrix-runs.ts";
+import { listRefusedCells } from "./refused-rows.ts";
 import { drawFootnotes, Layout, type Row } from "./table-layout.ts";
 
 function readRow(found: CellResult, paint: Paint): Row {

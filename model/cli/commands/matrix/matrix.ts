@@ -29,7 +29,7 @@ import { checkOptions, matrixOptions, options, protocolOptions, reportOptions } 
 import { breachLines, premises, recoveries, recoveryBreaches } from "./matrix-recoveries.ts";
 import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
-import { statusOf } from "./matrix-status.ts";
+import { isViolated, statusOf } from "./matrix-status.ts";
 
 /** The command `matrix`, which also takes options that are given without a command. */
 export const matrix: Command = {
@@ -41,7 +41,7 @@ export const matrix: Command = {
     "Answers two questions under every kind of fault. How many processes can lead at once? Is there a stable leader after the last fault, in an epoch that your data accepts?",
     "A result within bounds counts only if a leader can be replaced within them, and searches beyond them find nothing worse.",
     "With --json or --trace it decides every claim, which takes about twice as long. In the JSON, `answers` has both answers; `leaders` joins them, and also says “two” for a refused leader. With --safe no search looks for one, so `leaders` says “undecided” in place of “fenced”.",
-    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished, or a claim is undecided. The column on recovery counts only with --expect, which compares every cell with a file.",
+    "Exit status: 0 passed; 1 a promise is broken in some row; 2 bad input, or the protocol throws in some row; 3 a promise is undecided, or none was tested. The columns on leaders and recovery count only with --expect, which compares every cell with a file.",
   ],
   options: [
     ["Options", matrixOptions],
@@ -114,7 +114,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       seconds: readProcessorTime() / 1000,
       isCutShort: all.length < count,
     });
-    if (!hasMore) return statusOf(all, count);
+    if (!hasMore || all.some(isViolated)) return statusOf(all, count);
     // With more processes, it is enough to know whether a second leader is possible.
     const isUnknown = (found: CellResult): boolean =>
       (isOpen(safetyOf(found)) && safetyOf(found).because === null) || found.exploration.stopped === "interrupted";

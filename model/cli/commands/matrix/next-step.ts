@@ -1,23 +1,17 @@
 /** The one command that ends the report of a matrix. */
 
-import { atMostOneLeads, oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";
-import { usualPremises } from "../../../../spec/claims/recovery.ts";
-import { storeCrash } from "../../../../spec/crisis.ts";
-import { namedCrises } from "../../../catalogue/crises.ts";
+import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { hasItsFault, isVariant } from "../../../catalogue/entry.ts";
-import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
-import { hazards } from "../../../checker/semantics/scenario.ts";
-import type { CellResult } from "../../../matrix/cell-result.ts";
-import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
+import { isBrokenPromise } from "../../../matrix/marks.ts";
 import { nameAmong } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { plainName, printable } from "../../../output/text/words.ts";
 import { checkCommand, selectClaim } from "../../report/check-command.ts";
 import { type Cell, listCells } from "./cells.ts";
-import { findWeight } from "./further-rows.ts";
+import { isAlarming, isWithinPremises, sortFailures } from "./failures.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
-import { isAlarming, isGrave, type Outcome } from "./matrix-result.ts";
+import type { Outcome } from "./matrix-result.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
 import { isUnfinished } from "./unfinished.ts";
 
@@ -38,11 +32,10 @@ function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   const failures = sortFailures(all).filter((one) => !isVariant(one.entry) || isBrokenPromise(one));
   const cell = failures.find((one) => isNamed || isWithinPremises(one) || isAlarming(one));
   const isBroken = cell !== undefined && isBrokenPromise(cell);
-  const entries = all.map(({ entry }) => entry);
   const partly = refused.find((one) => !hasItsFault(one.entry) && isBrokenPromise(one));
   if (partly !== undefined && !isBroken)
     return [`see ${nameRun(partly)} under ${partly.crisis}`, partly.reason!.command!];
-  const thrown = refused.find(({ entry }) => hasItsFault(entry) && findWeight(entry, entries) !== "nothing");
+  const thrown = refused.find(({ entry }) => hasItsFault(entry));
   if (thrown !== undefined && !isBroken) {
     return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
   }
@@ -77,12 +70,11 @@ function chooseStepWithoutFailure({ all, refused, status }: Outcome, call: Matri
   if (all.some(({ entry }) => entry.given === undefined))
     return ["find the smallest faults that break it", writeCommand({ ...call, options: [] }, "--breaking-points")];
   const limit = Number(call.options.find(([name]) => name === "max-states")?.[1] ?? usualStatesOfACell);
-  const entries = all.map(({ entry }) => entry);
-  const unfinished = all.filter((found) => findWeight(found.entry, entries) === "everything" && isUnfinished(found));
+  const unfinished = all.filter(isUnfinished);
   const undecided = unfinished
     .filter((found) => writeBoundedCheck(found) === undefined)
     .flatMap(listCells)
-    .find(({ column, word, isPromised }) => column !== "recovery" && word === "undecided" && isPromised);
+    .find(({ column, word, isPromised }) => column === "claim" && word === "undecided" && isPromised);
   // A user who has already raised the limit may have to accept the open cells.
   if (status === 3 && undecided !== undefined && limit <= usualStatesOfACell) {
     if (limit === usualStatesOfACell) return [`search further under ${undecided.crisis}`, writeCheck(undecided)];
@@ -104,54 +96,4 @@ function writeCheck({ entry, claim = atMostOneLeads().name }: Cell): string {
 function nameRun({ entry, claim, column, word }: Cell): string {
   if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${word}”`;
   return `the run that ${word === "violated" ? "violates" : "seems to violate"} “${printable(nameAmong(claim, entry.own?.claims ?? []))}”`;
-}
-
-/**
- * The failures that {@link isExcused} accepts come last. Of the others, broken promises come first, and then *two* and *stuck*.
- * Within each group the mildest fault comes first: the one with the fewest hazards, and then the earliest row. Under the
- * same fault, the most serious answer comes first, then a claim about two leaders, and then the shortest run.
- */
-export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
-  const findGroup = (cell: Cell): number => (isBrokenPromise(cell) ? 0 : isGrave(cell) ? 1 : 2);
-  const countHazards = ({ entry }: Cell): number => hazards(entry.scenario).length;
-  const findRow = ({ crisis }: Cell): number => namedCrises.findIndex(({ name }) => name === crisis);
-  const countSteps = ({ reason }: Cell): number =>
-    (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
-  return all
-    .flatMap(listCells)
-    .filter(isFailure)
-    .toSorted(
-      (a, b) =>
-        Number(isExcused(a)) - Number(isExcused(b)) ||
-        findGroup(a) - findGroup(b) ||
-        Number(lacksStore(a)) - Number(lacksStore(b)) ||
-        countHazards(a) - countHazards(b) ||
-        findRow(a) - findRow(b) ||
-        meanings[a.word].seriousness! - meanings[b.word].seriousness! ||
-        Number(isAboutLeaders(b)) - Number(isAboutLeaders(a)) ||
-        countSteps(a) - countSteps(b),
-    );
-}
-
-function isAboutLeaders({ claim }: Cell): boolean {
-  return claim === atMostOneLeads().name || claim === oneLeaderPerEpoch().name;
-}
-
-/** Only a claim can promise something for a disk that forgets. Without time or its store, no election is sure to end. */
-function isExcused(cell: Cell): boolean {
-  const { entry, column, word, isPromised } = cell;
-  if (column === "claim") return !isPromised || (word !== "violated" && entry.scenario.timing !== "timely");
-  if (lacksStore(cell)) return true;
-  const { amnesia, lostWrites = 0, timing } = entry.scenario;
-  return amnesia + lostWrites > 0 || (timing !== "timely" && (word === "loops" || word === "may loop"));
-}
-
-function lacksStore({ column, crisis }: Cell): boolean {
-  return column === "recovery" && crisis === storeCrash.name;
-}
-
-function isWithinPremises(cell: Cell): boolean {
-  const { entry, column } = cell;
-  if (isExcused(cell)) return false;
-  return column === "claim" || isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
 }

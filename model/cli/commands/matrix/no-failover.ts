@@ -8,7 +8,7 @@
 
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
-import { isFinished } from "../../../checker/decide/index.ts";
+import { isAboutRuns, isFinished } from "../../../checker/decide/index.ts";
 import type { Decision, Scenario } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isOpen } from "../../../matrix/marks.ts";
@@ -36,7 +36,12 @@ export function writeBoundedCheck(found: CellResult): string | undefined {
 function findIdleBounds(decision: Decision): Scenario["bounds"] | undefined {
   const { boundsWithoutFailover, covered, growth, scenario, verdicts } = decision;
   if (!verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "undecided")) return undefined;
-  if (isFinished(decision)) return boundsWithoutFailover;
+  if (isFinished(decision)) {
+    // `check` gives no pass either if higher bounds have a change of leader, or if bounds cut off an infinite run.
+    const isOpenInCheck =
+      boundsWithoutFailover !== undefined || verdicts.some((one) => one.verdict === "undecided" && isAboutRuns(one));
+    return isOpenInCheck || Object.keys(scenario.bounds).length === 0 ? undefined : scenario.bounds;
+  }
   if (covered === undefined || growth === undefined || verdicts.some(({ bounds }) => bounds !== undefined))
     return undefined;
   const chosen = Object.entries(covered.bounds).filter(([name]) => !(name in scenario.bounds));

@@ -1,23 +1,20 @@
-import { isPromisedIn } from "../../../catalogue/promised.ts";
-import { isFinished } from "../../../checker/decide/index.ts";
-import { type Exploration, judge } from "../../../checker/index.ts";
+/** Why a row of a matrix is no pass. Only its promises count; its other cells inform. */
+import { listReasonsOfRow, type Reason } from "../../../checker/decide/index.ts";
+import type { Decision } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
-import { holdsWithinChosenBounds } from "../../report/left-out.ts";
 
-/**
- * Whether a promise lacks a verdict, or a search was cut short. An open question outside the premises counts as little
- * as a violation there. A recovery with bounds may stop at its limit of states.
- */
-export function isUnfinished({ entry, exploration, recovery, own }: CellResult): boolean {
-  const stops = [exploration, recovery?.exploration, own].map((search) => search?.stopped);
-  if (stops.includes("interrupted") || stops.includes("memory")) return true;
-  if (own !== undefined && hasOpenPromise(own)) return true;
-  const areLeadersPromised = entry.given === undefined || isPromisedIn(entry);
-  return areLeadersPromised && !isFinished(exploration);
+/** The search with the promises of a row. A recorded row has only one search, and a protocol without claims has none. */
+export function findPromises({ entry, exploration, own }: CellResult): Decision | undefined {
+  return entry.given === undefined ? exploration : own;
 }
 
-function hasOpenPromise(own: Exploration): boolean {
-  const { outcome, open } = judge(own);
-  if (outcome !== "open") return false;
-  return open.length > 0 || own.verdicts.some((one) => one.claimed && holdsWithinChosenBounds(one));
+/** Why the promises of a row are no pass, if none of them is violated. */
+export function listReasons(found: CellResult): readonly Reason[] {
+  const promises = findPromises(found);
+  return promises === undefined ? [] : listReasonsOfRow(promises);
+}
+
+/** Whether there is such a reason. */
+export function isUnfinished(found: CellResult): boolean {
+  return listReasons(found).length > 0;
 }

@@ -3,6 +3,7 @@ import type { Action, Snapshot, Trace } from "../../../checker/index.ts";
 import { choosingBy } from "../../../checker/util/random.ts";
 import { type Page, traceLines } from "../lines.ts";
 import { foldedLines } from "./folded-lines.ts";
+import { cutToOneTurn } from "./one-turn.ts";
 
 const text: Page = { width: 200, paint: (_, words) => words };
 const short: Page = { ...text, isShort: true };
@@ -75,10 +76,28 @@ test("the short form joins equal ticks and losses on a cut, but no change of lea
 });
 
 test("a folded loop names all its steps as those that repeat, and says where they are", () => {
-  const lines = foldedLines(createTrace(beats(100), { repeatsFrom: 5 }), text);
+  const lines = foldedLines(createTrace([...beats(5), tick, ...beats(94)], { repeatsFrom: 5 }), text);
   expect(lines).toContain("      ↻ steps 6 to 100 repeat forever:");
   expect(lines).toContain("      … 65 steps are folded (36 to 100)");
   expect(lines.at(-1)).toContain("--trace json --trace-out FILE");
+});
+
+test("a loop whose turns differ only in their order is printed once", () => {
+  const trace = createTrace([miss(1), tick, beat, beat, tick, tick, beat], { repeatsFrom: 1 });
+  const lines = foldedLines(trace, text);
+  expect(lines.filter((line) => line.includes("times out"))).toHaveLength(1);
+  expect(lines).toContain("      ↻ these steps repeat forever:");
+  expect(lines.at(-2)).toContain("The whole loop has 3 such turns");
+  expect(foldedLines(trace, text, { listDecisive: () => [6] })).toEqual(traceLines(trace, text));
+});
+
+test.each<[string, readonly Move[]]>([
+  ["action", [tick, beat, tick, tick]],
+  ["state", [tick, beat, tick, { ...beat, state: 1 }]],
+  ["leader", [tick, beat, { ...tick, leader: 2 }, { ...beat, leader: 1 }]],
+])("a turn with another %s is not cut off", (_, moves) => {
+  const trace = createTrace(moves, { repeatsFrom: 0 });
+  expect(cutToOneTurn(trace)).toBe(trace);
 });
 
 test.each<[string, Move]>([
@@ -142,7 +161,7 @@ function expectFaithful({ steps, repeatsFrom }: Trace, lines: readonly string[])
 test("each step of a random trace is printed or counted once, each fault is printed, and the leader is known", () => {
   const traces = Array.from({ length: 30 }, (_, seed) => drawTrace(seed));
   for (const trace of traces) {
-    for (const page of [text, short]) expectFaithful(trace, foldedLines(trace, page));
+    for (const page of [text, short]) expectFaithful(cutToOneTurn(trace), foldedLines(trace, page));
   }
   expect(traces.filter((trace) => listGaps(trace).length > 1).length).toBeGreaterThan(5);
 });

@@ -14,6 +14,7 @@ import {
   type Passage,
   stepLines,
 } from "../lines.ts";
+import { cutToOneTurn } from "./one-turn.ts";
 import { findRepetitions, mayRise } from "./repetitions.ts";
 import { continuesSeries, describeSeries } from "./series.ts";
 
@@ -33,7 +34,8 @@ export interface Folding {
 /** A trace as lines of text, without its repetitions. */
 export function foldedLines(trace: Trace, page: Page, folding: Folding = {}): readonly string[] {
   const { whole = page.isSuspected === true ? inJson : inTraceFile } = folding;
-  const story = causalTraceOf(trace);
+  const shown = chooseTurns(trace, folding);
+  const story = causalTraceOf(shown);
   const lanes = lanesFor(story, page);
   const passages = splitIntoPassages(story, page, folding);
   const afterGaps = new Set(passages.filter((_, i) => passages[i - 1]?.isGap));
@@ -43,8 +45,24 @@ export function foldedLines(trace: Trace, page: Page, folding: Folding = {}): re
     const namesLeaders = page.isShort !== true || changesLeaders(steps[0]!) || afterGaps.has(passage);
     return seriesLines(steps, namesLeaders ? page : { ...page, isLeaderless: true }, lanes);
   });
-  if (!passages.some(({ isGap }) => isGap)) return lines;
-  return [...lines, "", ...[explainGaps(trace), whole].flatMap((sentence) => hanging("  ", sentence, page.width))];
+  const notes = [
+    ...(shown === trace ? [] : [explainTurns(trace, shown)]),
+    ...(passages.some(({ isGap }) => isGap) ? [explainGaps(trace)] : []),
+  ];
+  if (notes.length === 0) return lines;
+  return [...lines, "", ...[...notes, whole].flatMap((sentence) => hanging("  ", sentence, page.width))];
+}
+
+/** One turn of the loop, unless only a later turn shows the violation. */
+function chooseTurns(trace: Trace, { listDecisive }: Folding): Trace {
+  const turn = cutToOneTurn(trace);
+  if (turn === trace) return trace;
+  return (listDecisive?.() ?? []).every((step) => step <= turn.steps.length) ? turn : trace;
+}
+
+function explainTurns({ steps, repeatsFrom = 0 }: Trace, shown: Trace): string {
+  const turns = (steps.length - repeatsFrom) / (shown.steps.length - repeatsFrom);
+  return `The whole loop has ${turns} such turns, which differ at most in the order of their steps and in their timers.`;
 }
 
 function splitIntoPassages(

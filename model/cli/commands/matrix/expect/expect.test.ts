@@ -51,7 +51,11 @@ test("an update writes a line for each cell, and lists what it accepts", () => {
 test("the same protocol passes, also with its options in another order and a file from Windows", async () => {
   write("windows.json", `\ufeff${read("table.json").replaceAll("\n", "\r\n")}`);
   const result = await matrix("none", "--max-states 1_000 --nodes 2 --crisis leader-crash --expect windows.json");
-  expect(result).toEqual({ status: 0, err: "", out: "✓ As expected: 3 cells of windows.json. It accepts 1 failure." });
+  expect(result).toEqual({
+    status: 0,
+    err: "",
+    out: "Passed (exit status 0): as expected in 3 cells of windows.json. It accepts 1 failure.",
+  });
 });
 
 test.for([
@@ -71,7 +75,7 @@ test("the recorded bounds are searched, and must still let a leader be replaced"
     write("other.json", read("table.json").replaceAll(/(?<="state.term": )\d+/g, String(most)));
     return matrix("none", `${options} --expect other.json`);
   };
-  expect(await within(3)).toMatchObject({ status: 0, out: expect.stringContaining("As expected") });
+  expect(await within(3)).toMatchObject({ status: 0, out: expect.stringContaining("as expected") });
   expect(await within(0)).toMatchObject({ status: 3, out: expect.stringContaining("No longer decided: 2 cells") });
 });
 
@@ -92,7 +96,7 @@ test("threads and the usual effort give a table that passes in one thread", { ta
   expect(await matrix("none", `${words} --update`, { processors: 2 })).toMatchObject({ status: 0 });
   expect(await matrix("none", words)).toMatchObject({
     status: 0,
-    out: "✓ As expected: 6 cells of usual.json. It accepts 2 failures.",
+    out: "Passed (exit status 0): as expected in 6 cells of usual.json. It accepts 2 failures.",
   });
 });
 

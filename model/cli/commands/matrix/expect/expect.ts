@@ -8,15 +8,18 @@ import { describeMissingFault } from "../../../../catalogue/missing-fault.ts";
 import type { HeldWithin } from "../../../../checker/decide/index.ts";
 import type { Scenario } from "../../../../checker/index.ts";
 import type { CellResult } from "../../../../matrix/cell-result.ts";
-import { isBrokenPromise } from "../../../../matrix/marks.ts";
+import { isBrokenPromise, isFailure, isOpen } from "../../../../matrix/marks.ts";
 import { wrapped } from "../../../../output/text/layout.ts";
-import { printable } from "../../../../output/text/words.ts";
+import { reasonsInWords } from "../../../../output/text/reasons.ts";
+import { capitalize, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describePause } from "../../../report/left-out.ts";
+import { exitStatuses, labelResult } from "../../../report/status.ts";
 import { warnOfBounds } from "../below-table.ts";
 import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
+import { listReasons } from "../unfinished.ts";
 import { compareTables, type Difference, keyOf } from "./compare.ts";
 import {
   checkReplaceable,
@@ -79,9 +82,18 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
     recorded: new Map(entries.map((entry) => [entry.crisis!, readBounds(entry, expected)])),
     conclude(all, refused, page, wasInterrupted) {
       if (wasInterrupted || all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "memory")) {
-        const cause = wasInterrupted ? "The run was interrupted" : "The memory was full";
-        const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
-        return { status: 3, lines: wrapped(text, page.width), differences: [], isCutShort: true };
+        const cause = wasInterrupted ? "the run was interrupted" : "the memory was full";
+        const found = isUpdate ? [] : compareTables(stored, [...all.flatMap(listCells), ...refused], witnesses);
+        const worse = found.filter(isCertainlyWorse);
+        if (worse.length === 0) {
+          const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
+          return { ...leaveUndecided(text, page), isCutShort: true };
+        }
+        const lines = [
+          ...wrapped(`${capitalize(cause)}, so only a part of the table was compared.`, page.width),
+          ...differenceLines(worse, { rows: all, cells: [], status: 1 }, file, page),
+        ];
+        return { status: 1, lines, differences: worse, isCutShort: true };
       }
       // A row without an answer can still break a promise, under the faults that are left.
       const broken = refused.filter((cell) => !isAnswered(cell) && isBrokenPromise(cell));
@@ -89,8 +101,8 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const ofUnanswered = isUpdate ? refused.filter(isWritten) : broken;
       const cells = [...all.flatMap(listCells), ...refused.filter(isAnswered), ...ofUnanswered];
       if (isUpdate && cells.length === 0) {
-        const text = `No row has an answer with these options, so ${printable(file.path)} was not written.`;
-        return { status: 3, lines: wrapped(text, page.width), differences: [] };
+        const text = `no row has an answer with these options, so ${printable(file.path)} was not written.`;
+        return leaveUndecided(text, page);
       }
       if (isUpdate) {
         const other = findOtherOptions(file);
@@ -105,17 +117,42 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const lost = listLostAnswers(stored.filter((cell) => !isAnswered(cell)));
       const differences = [...compareTables([...expected, ...ofBroken], cells, witnesses), ...lost];
       const changes = differences.map(({ change }) => change);
-      const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
+      const isCompared = cells.some((now) => stored.some((before) => keyOf(before) === keyOf(now)));
+      const obstacle = isCompared ? findNarrowBounds(all) : describeNoComparison(cells, file);
+      const isUndecided = changes.includes("undecided") || obstacle !== undefined;
+      const status = exitStatuses[changes.includes("worse") ? "failed" : isUndecided ? "open" : "passed"];
       const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));
       const sentences = [...warnOfBounds(all, refused), ...pauses, ...describeHarmlessFaults(all), ...notes];
       const leftOut = sentences.flatMap((sentence) => wrapped(sentence, page.width));
       return {
         status,
-        lines: [...leftOut, ...differenceLines(differences, { rows: all, cells, status }, file, page)],
+        lines: [...leftOut, ...differenceLines(differences, { rows: all, cells, status, obstacle }, file, page)],
         differences,
       };
     },
   };
+}
+
+function leaveUndecided(text: string, { paint, width }: Page): Comparison {
+  const status = exitStatuses.open;
+  return { status, lines: wrapped(`${labelResult(status, paint)} ${text}`, width), differences: [] };
+}
+
+/** A cell that is open or missing may only lack the rest of its search. */
+function isCertainlyWorse({ change, now }: Difference<Cell>): boolean {
+  return change === "worse" && now !== undefined && isFailure(now) && !isOpen(now);
+}
+
+function describeNoComparison(cells: readonly Cell[], file: TableFile): string {
+  const cause = cells.length === 0 ? "no row has an answer with these options" : "it has none of these cells";
+  const remedy = cells.length === 0 ? "Leave out the option that removes the fault." : "To add them, run --update.";
+  return `nothing was compared with ${printable(file.path)}, since ${cause}. ${remedy}`;
+}
+
+/** A table has no place to record that the given bounds are too narrow, so it cannot accept them. */
+function findNarrowBounds(all: readonly CellResult[]): string | undefined {
+  const reason = all.flatMap(listReasons).find((one) => one === "no room" || one === "no failover");
+  return reason && `${reasonsInWords[reason]}. Give a higher --bound.`;
 }
 
 /** What a table lacks that an update would add. */

@@ -9,7 +9,7 @@ import { counted, listed, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describeBounds } from "../../../report/left-out.ts";
-import { labelResult } from "../../../report/result.ts";
+import { labelResult } from "../../../report/status.ts";
 import { type Cell, type CellScope, nameCell, reasonLines } from "../cells.ts";
 import { listSearchesOfRow } from "../matrix-notes.ts";
 import { type Change, type Difference, isFaultSmaller } from "./compare.ts";
@@ -44,24 +44,21 @@ interface Compared {
   readonly rows: readonly CellResult[];
   readonly cells: readonly Cell[];
   readonly status: ExitStatus;
+  /** Set if the comparison is no pass although no cell is worse: why, with the remedy. */
+  readonly obstacle?: string | undefined;
 }
 
 /** The runs of the worse cells, then a line for each cell that differs, and what to do. */
 export function differenceLines(
   all: readonly Difference<Cell>[],
-  { rows, cells, status }: Compared,
+  compared: Compared,
   file: TableFile,
   page: Page,
 ): readonly string[] {
   const { width, paint } = page;
   const path = printable(file.path);
-  if (all.length === 0 && cells.length === 0)
-    return wrapped(`Nothing was compared with ${path}, since no row has an answer with these options.`, width);
-  if (all.length === 0)
-    return wrapped(
-      `${paint("green", "✓")} As expected: ${counted(cells.length, "cell")} of ${path}.${countAccepted(cells)}`,
-      width,
-    );
+  const result = wrapped(`${labelResult(compared.status, paint)} ${describeComparison(all, compared, path)}`, width);
+  if (all.length === 0) return result;
   const lists = Object.entries(headings).flatMap(([kind, heading]) => {
     const some = all.filter(({ change }) => change === kind);
     const lines = some.flatMap((one) =>
@@ -73,8 +70,8 @@ export function differenceLines(
     ...runLines(all, page),
     ...lists,
     "",
-    ...wrapped(describeComparison(status, path, paint), width),
-    ...explainUndecided(all, rows).flatMap((sentence) => wrapped(sentence, width)),
+    ...result,
+    ...explainUndecided(all, compared.rows).flatMap((sentence) => wrapped(sentence, width)),
     ...wrapped(`If you accept these changes, update ${path}:`, width),
     writeUpdateCommand(file),
   ];
@@ -101,9 +98,12 @@ function countAccepted(cells: readonly Cell[]): string {
   return parts.length === 0 ? "" : ` It accepts ${listed(parts)}.`;
 }
 
-function describeComparison(status: ExitStatus, path: string, paint: Page["paint"]): string {
-  if (status === 1) return `${labelResult("Failed", status, paint)} the table is worse than ${path}.`;
-  return `${labelResult(status === 0 ? "Passed" : "Undecided", status, paint)} no cell is known to be worse than in ${path}.`;
+function describeComparison(all: readonly Difference<Cell>[], compared: Compared, path: string): string {
+  const { cells, status, obstacle } = compared;
+  if (status === 1) return `the table is worse than ${path}.`;
+  if (obstacle !== undefined) return obstacle;
+  if (all.length > 0) return `no cell is known to be worse than in ${path}.`;
+  return `as expected in ${counted(cells.length, "cell")} of ${path}.${countAccepted(cells)}`;
 }
 
 /** One bug mostly makes several cells worse by the same run, which is printed once. */

@@ -1,23 +1,11 @@
-/** How the further rows of a user's matrix differ from the others: a protocol may not be written for them. */
+/** The rows of a user's matrix that have no results. */
 
-import { findCrisis, isFurther } from "../../../catalogue/crises.ts";
-import { type Entry, hasItsFault, isSearched } from "../../../catalogue/entry.ts";
+import { hasItsFault } from "../../../catalogue/entry.ts";
 import { markOf } from "../../../matrix/marks.ts";
 import { printable } from "../../../output/text/words.ts";
 import { checkCommand } from "../../report/check-command.ts";
 import { type Cell, listFaults } from "./cells.ts";
 import type { Gathered } from "./matrix-runs.ts";
-
-/**
- * What of a row changes the exit status, unless there is an expected table.
- *
- * @param entries - all rows. If the user has asked only for further ones, these must give the status
- */
-export function findWeight(entry: Entry, entries: readonly Entry[]): "everything" | "violations" | "nothing" {
-  if (!isSearched(entry)) return "nothing";
-  if (!isFurther(entry) || entries.filter(isSearched).every(isFurther)) return "everything";
-  return findCrisis(entry.crisis!).fields?.nodes === undefined ? "violations" : "nothing";
-}
 
 /**
  * The cells of the rows without results. Such a row lacks its fault, or the protocol has thrown or refused the scenario.

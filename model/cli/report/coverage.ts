@@ -1,0 +1,29 @@
+/** What a pass of `check` covers. */
+import { isRefutable } from "../../checker/decide/index.ts";
+import type { Decision } from "../../checker/index.ts";
+import { hazards } from "../../checker/semantics/scenario.ts";
+import { counted, listed } from "../../output/text/words.ts";
+import { countRequests, describeBounds } from "./left-out.ts";
+import { findWidestSearch } from "./summary.ts";
+
+/** One sentence with the processes, the faults, the requests and the bounds. */
+export function describeCoverage(result: Decision): string {
+  const { scenario, verdicts } = result;
+  const faults = hazards(scenario);
+  const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
+  const bounds = isBounded ? describeBounds(findWidestSearch(result).scenario.bounds) : "";
+  const parts = [
+    counted(scenario.nodes, "process", "processes"),
+    faults.length === 0 ? "without faults" : `under ${listed(faults)}`,
+  ];
+  const limits = [...describeRequests(result), ...(bounds === "" ? [] : [`within ${bounds}`])];
+  return `That covers ${[parts.join(" "), ...limits].join(", ")}.`;
+}
+
+/** The requests with which every verdict stays the same; nothing if the model has none. */
+function describeRequests({ scenario, verdicts, requests }: Decision): readonly string[] {
+  if (requests === undefined && scenario.requests === 0) return [];
+  const counts = verdicts.filter(isRefutable).map(({ withRequests }) => withRequests?.same ?? 0);
+  const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
+  return [most === 0 ? "without requests" : `with ${countRequests(most)}`];
+}

@@ -1,0 +1,16 @@
+/** Why a result is no pass, in words. Each caller adds the remedy in the spelling of its own options. */
+import type { Reason } from "../../checker/index.ts";
+
+/** A clause for each reason. */
+export const reasonsInWords: Readonly<Record<Reason, string>> = {
+  interrupted: "the search was interrupted",
+  "may loop": "a claim may loop",
+  undecided: "a claim is undecided",
+  "chosen bounds": "the checker chose the bounds",
+  "no room": "a bound cuts the faults short",
+  "no failover": "the bounds leave no room for a second election",
+  requests: "runs with requests are not decided",
+  "not tested": "a named claim was not tested",
+  "nothing tested": "no claim was tested",
+  unfinished: "the search is unfinished",
+};
