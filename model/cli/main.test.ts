@@ -60,7 +60,7 @@ test("after a Ctrl-C the exploration is kept, and resuming it gives the same res
     const { status, out } = await interregnum([...args, "--resume", kept]);
     const unbroken = await interregnum(args);
     expect({ status, result: { ...JSON.parse(out), seconds: 0 } }).toEqual({
-      status: 0,
+      status: unbroken.status,
       result: { ...JSON.parse(unbroken.out), seconds: 0 },
     });
     expect(JSON.parse(out)).toMatchObject({ states: 61 ** 3, stopped: null });

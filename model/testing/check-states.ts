@@ -121,7 +121,7 @@ function describeRemedy(reason: Reason, model: Model, result: Decision): string 
     case "may loop":
       return `${cause}. To check only other claims, name them in the option claims.`;
     case "nothing tested":
-      return [`${cause}.`, ...result.verdicts.flatMap(describeUntested), "Change the option faults."].join(" ");
+      return [`${cause}.`, ...result.verdicts.flatMap(describeUntested), "Add a claim, or what it needs."].join(" ");
     default: {
       if (result.stopped === null)
         return "The answer depends on what the bounds cut. Raise them, or name the other claims in the option claims.";

@@ -11,7 +11,7 @@
  * | `*.matrix.json` | `matrix` with the options in the tests below, and `--update` |
  */
 
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -150,8 +150,10 @@ test("A checkpoint and a part keep the links that cut off the fourth process, an
 
 test("The parts of a user's matrix are merged without the further rows", { tags: ["long", "gate"] }, () => {
   const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", "own-1.json", "own-2.json"];
-  const out = execFileSync(process.execPath, program, { cwd: join(released, "parts"), stdio: "pipe" });
-  expect(String(out).match(/^\w.* {2}not tested$/gm)).toHaveLength(15);
+  const { status, stdout } = spawnSync(process.execPath, program, { cwd: join(released, "parts") });
+  // The protocol has no claims, so nothing was tested.
+  expect(status).toBe(3);
+  expect(String(stdout).match(/^\w.* {2}not tested$/gm)).toHaveLength(15);
 });
 
 // These name no crisis, so they would notice a new row that a table had to have.

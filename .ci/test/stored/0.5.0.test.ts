@@ -15,7 +15,7 @@
  * | `parts/named-links.json` | `walks bully --crisis missing-link --nodes 4 --seeds 1 --walks 2 --json --shard 1/1` |
  */
 
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -150,17 +150,20 @@ test("An expected table with the further rows still passes", { tags: "long" }, a
   expect(out).toContain("as expected in 36 cells");
 });
 
-function merge(...parts: readonly string[]): string {
+function merge(parts: readonly string[], expectedStatus = 0): string {
   const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...parts];
-  return String(execFileSync(process.execPath, program, { cwd: join(released, "parts"), stdio: "pipe" }));
+  const { status, stdout } = spawnSync(process.execPath, program, { cwd: join(released, "parts") });
+  expect(status).toBe(expectedStatus);
+  return String(stdout);
 }
 
 test("The parts of a user's matrix are merged with the further rows last", { tags: ["long", "gate"] }, () => {
-  const rows = merge("further-rows-1.json", "further-rows-2.json").match(/^\w.*?(?= {2,}not tested$)/gm);
+  // The protocol has no claims, so nothing was tested.
+  const rows = merge(["further-rows-1.json", "further-rows-2.json"], 3).match(/^\w.*?(?= {2,}not tested$)/gm);
   expect(rows).toHaveLength(18);
   expect(rows!.slice(-3)).toEqual(["crash and partition", "failing link", "four nodes"]);
 });
 
 test("A part of walks keeps the links that its command names", { tags: ["long", "gate"] }, () => {
-  expect(linksAsTyped(JSON.parse(merge("named-links.json")).scenario.links)).toBe("1-2,1-3,1-4,2-4,3-4");
+  expect(linksAsTyped(JSON.parse(merge(["named-links.json"])).scenario.links)).toBe("1-2,1-3,1-4,2-4,3-4");
 });

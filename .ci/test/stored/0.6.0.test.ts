@@ -252,7 +252,8 @@ test("A part that has numbered its impossible rows last gives each result to its
     expect.objectContaining({ crisis: "crash and partition", scenario: expect.objectContaining({ partitions: 1 }) }),
   ]);
   expect(merge("0.6.0-two-nodes.json")).toMatchObject({
-    status: 0,
+    // The protocol has no claims, so nothing was tested.
+    status: 3,
     result: { rows: [{ cells }], refused: [{ crisis: "missing link" }, { crisis: "failing link" }] },
   });
 });

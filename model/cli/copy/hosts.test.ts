@@ -361,7 +361,7 @@ test("The terms have the parameters as they were given, if these name each switc
 test("A copy that 0.5.0 has written is checked and runs as before", { tags: ["long", "gate"] }, async () => {
   const old = await load(readFileSync(join(packageRoot(), ".ci/test/stored/released/0.5.0-copy.txt"), "utf8"));
   expect(
-    (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=1", "--requests", "0"], { directory })).status,
+    (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=2", "--requests", "0"], { directory })).status,
   ).toBe(0);
   const lines = await run(old, { isMessage: isRaftMessage });
   expect([listEpochs(lines), listComplaints(lines)]).toEqual([[1], []]);
@@ -374,7 +374,7 @@ test("A copy that 0.5.0 has written is checked and runs as before", { tags: ["lo
 test("A copy that 0.6.0 has written is checked, and runs with its own guards", { tags: ["long", "gate"] }, async () => {
   const old = await load(readFileSync(join(packageRoot(), ".ci/test/stored/released/0.6.0-copy.txt"), "utf8"));
   expect(
-    (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=1", "--requests", "0"], { directory })).status,
+    (await recorded(["check", `./copy-${files}.ts`, "--bound", "term=2", "--requests", "0"], { directory })).status,
   ).toBe(0);
   const lines = await run(old);
   expect([listEpochs(lines), listComplaints(lines)]).toEqual([[firstEpoch], []]);

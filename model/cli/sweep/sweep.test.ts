@@ -36,7 +36,7 @@ describe("The merged parts of a sweep, in any order, give the output and the sta
     const [first, ...rest] = await partsOf(args, 3, name);
     const single = await recorded(args);
     // A running matrix also tells of its first bug before that row is finished.
-    const err = single.err.replace(/^✗ Under .*\nnpx [^\n]*$/s, "");
+    const err = single.err.replace(/^✗ Without faults.*\nnpx [^\n]*$/s, "");
     expect(await recorded(["merge", ...rest, first!])).toEqual({ ...single, err });
   });
 });

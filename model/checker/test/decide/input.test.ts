@@ -153,7 +153,10 @@ describe("judge", () => {
   test("counts a ready-made claim about recovery, and names one that is only a question", () => {
     const ask = (asked: Model["claims"][number]) => judge(decide({ ...idle, claims: [asked] }, calmScenario));
     expect(ask(oneLeadsForGood()).outcome).toBe("failed");
-    expect(ask(oneLeadsForGood([]))).toMatchObject({ outcome: "passed", uncounted: [{ verdict: "violated" }] });
+    expect(ask(oneLeadsForGood([]))).toMatchObject({
+      reasons: ["nothing tested"],
+      uncounted: [{ verdict: "violated" }],
+    });
   });
 });
 
@@ -184,11 +187,14 @@ describe("A leadership with a term in place of an epoch", () => {
     expect(verdicts[0]!.notTested).toEqual({ needs: expect.stringContaining("an epoch") });
   });
 
-  test("gives a warning in a test that names such a claim", () => {
+  test("gives a warning in a test that names such a claim, and an error if it names no other", () => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
-    checkAllStates({ protocol, claims: [oneLeaderPerEpoch()] }, { claims: ["one leader per epoch"] });
-    expect(warn.mock.calls.join()).toContain("was not tested: it needs a leadership with an epoch");
+    const model = { protocol, claims: [oneLeaderPerEpoch(), always("true", () => true)] };
+    const why = "was not tested: it needs a leadership with an epoch";
+    checkAllStates(model, { claims: ["one leader per epoch", "true"] });
+    expect(warn.mock.calls.join()).toContain(why);
+    expect(() => checkAllStates(model, { claims: ["one leader per epoch"] })).toThrow(why);
   });
 });
 
