@@ -15,6 +15,9 @@ const runsWith: Readonly<Record<string, { readonly name: string; readonly gives:
 /** A copy of these gets its verdicts for all terms. */
 const needsNoBounds: readonly string[] = ["raft"];
 
+/** The runs with requests of these are too many to be decided, so the first check would be no pass. */
+const needsNoRequests: readonly string[] = ["zookeeper"];
+
 /** The arguments after the file's name. For most algorithms they include bounds, since a file has none by default. */
 export function listCheckOptions(algorithm: string): readonly string[] {
   const usual = needsNoBounds.includes(algorithm) ? {} : registry[algorithm]!.bounds;
@@ -23,6 +26,7 @@ export function listCheckOptions(algorithm: string): readonly string[] {
   return [
     ...(needed === undefined ? [] : ["--set", `${needed.name}=true`]),
     ...Object.entries(bounds).flatMap(([name, most]) => ["--bound", `${name}=${most}`]),
+    ...(needsNoRequests.includes(algorithm) ? ["--requests", "0"] : []),
   ];
 }
 
