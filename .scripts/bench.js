@@ -9,6 +9,7 @@ const withPackages = (folder, file) => [".scripts/with.js", folder, "node", ...s
 const benchmarks = {
   checker: ["dist/model/bench/checker/main.js"],
   shortcuts: source("model/checker/test/mutants/gains.ts"),
+  hunt: source("model/bench/hunt/main.ts"),
   scheduler: ["dist/model/bench/scheduler/main.js"],
   packages: withPackages("model/testing/test/packages", "bench.ts"),
   hosts: ["dist/model/bench/hosts/bench.js"],

@@ -5,7 +5,9 @@ import { contents, files, filesImportedBy } from "./sources.ts";
 /** The folders of `model/checker`, from the highest layer to the lowest. Folders of one layer do not import each other. */
 const layers: readonly (readonly string[])[] = [
   ["index.ts", "threads"],
-  ["decide", "simulate"],
+  ["decide"],
+  ["hunt"],
+  ["simulate"],
   ["all-epochs"],
   ["explore", "costs"],
   ["explicit", "symbolic", "liveness"],

@@ -71,6 +71,11 @@ export function withRoot<V extends Vocabulary>(model: Model<V>, root: Root<V>): 
   return Object.create(model, { [rootKey]: { value: root }, symmetry: { value: undefined } }) as Model<V>;
 }
 
+/** Whether the runs of a model begin at the state of {@link withRoot}. */
+export function hasRoot(model: object): boolean {
+  return rootKey in model;
+}
+
 /**
  * The state space: its initial states and the successors of every state. A state
  * is a vector of cells, one for each position, and an environment.
