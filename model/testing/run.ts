@@ -5,6 +5,8 @@ import { isLiveness } from "../../spec/claim.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Scenario } from "../../spec/scenario.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
+import { Setting } from "../checker/hunt/setting.ts";
+import { Teams } from "../checker/hunt/teams.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { listUnused, readParameters } from "../checker/semantics/known-keys.ts";
 import { circumstances } from "../checker/semantics/scenario.ts";
@@ -19,7 +21,7 @@ import type { Rules } from "../output/text/option-rules.ts";
 import { counted, printable } from "../output/text/words.ts";
 import { printTrace, warnOfUnused } from "./failure.ts";
 import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
-import { generateRun } from "./runs/generate.ts";
+import { checkRun, type DrawnRun, drawRun } from "./runs/draw.ts";
 import { drawScenario, type Plan } from "./runs/scenarios.ts";
 import { encodeScript, recordScript } from "./runs/script.ts";
 import { shrinkRun } from "./runs/shrink.ts";
@@ -106,9 +108,12 @@ export class Runs {
       throw new InputError("testing-option", "links and crashing name processes\nGive nodes as a single number.");
     }
     checkRunScenario(model, worst);
+    const parameters = options.parameters ?? model.parameters ?? null;
+    const teams: Teams[] = [];
     this.plan = {
       model,
-      parameters: options.parameters ?? model.parameters ?? null,
+      parameters,
+      findTeams: (size) => (teams[size] ??= new Teams(model, size, parameters)),
       worst: faults === undefined ? null : worst,
       bounds,
       nodes: [fewest, most],
@@ -120,12 +125,29 @@ export class Runs {
     this.watched = this.claims.filter((claim) => !isLiveness(claim));
   }
 
-  /** @throws InputError with a trace, if the model breaks its contract */
-  generate(seed: number, index: number): Stepper {
+  /** A fast run that has not checked the contract. It watches the `sometimes` claims, and those that must hold in it. */
+  draw(seed: number, index: number): DrawnRun {
     const { plan } = this;
     const choose = choosingBy(seed, index);
-    const stage = createStage(plan.model, drawScenario(plan, choose), plan.parameters, this.watched);
-    const run = generateRun(stage, choose, plan.steps);
+    const scenario = drawScenario(plan, choose);
+    const faults = circumstances(scenario, plan.model);
+    const claims = this.watched.filter((claim) => claim.kind === "sometimes" || isDemanded(claim, faults, this.#names));
+    return drawRun(new Setting(plan.findTeams(scenario.nodes), scenario, claims), choose, plan.steps);
+  }
+
+  /** @throws InputError with a trace, if the model breaks its contract */
+  generate(seed: number, index: number): Stepper {
+    return this.check(this.draw(seed, index));
+  }
+
+  /**
+   * Takes a run again by the checker's own semantics.
+   *
+   * @throws InputError with a trace, if the model breaks its contract
+   */
+  check(drawn: DrawnRun): Stepper {
+    const { plan } = this;
+    const run = checkRun(createStage(plan.model, drawn.scenario, plan.parameters, this.watched), drawn);
     const code = run.broken?.error.code;
     return this.refuseBroken(
       code === undefined ? run : shrinkRun(plan, run, ({ broken }) => broken?.error.code === code),

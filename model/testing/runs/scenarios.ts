@@ -1,6 +1,6 @@
 /** Draws the scenario of a run, and makes scenarios smaller. */
 import type { Model } from "../../../spec/model.ts";
-import { configurationsOf } from "../../checker/semantics/check-model.ts";
+import type { Teams } from "../../checker/hunt/teams.ts";
 import { budgetIn, budgetNames, calmScenario, type Link, type Scenario } from "../../checker/semantics/scenario.ts";
 import type { Choose } from "../../checker/util/random.ts";
 
@@ -16,6 +16,8 @@ export interface Plan {
   /** The fewest processes of a run that has shrunk. */
   readonly fewest: number;
   readonly steps: number | undefined;
+  /** The configurations for a number of processes, which all runs share. */
+  findTeams(nodes: number): Teams;
 }
 
 /**
@@ -50,8 +52,8 @@ export function drawScenario(plan: Plan, choose: Choose): Scenario {
 }
 
 /** All links but a few. */
-function drawLinks({ model, parameters }: Plan, nodes: number, choose: Choose): readonly Link[] {
-  const { processes } = configurationsOf(model, nodes, parameters)[0]!;
+function drawLinks(plan: Plan, nodes: number, choose: Choose): readonly Link[] {
+  const { processes } = plan.findTeams(nodes).configurations[0]!;
   const links = processes.flatMap((from) => processes.filter((to) => to !== from).map((to): Link => [from, to]));
   for (let left = 1 + choose(nodes); left > 0 && links.length > 0; left--) links.splice(choose(links.length), 1);
   return links;

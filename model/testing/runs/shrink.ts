@@ -1,8 +1,9 @@
 /** Proposes smaller runs: with fewer processes, then fewer faults, then fewer steps, then a milder scenario. */
+import { Setting } from "../../checker/hunt/setting.ts";
 import type { Link, Scenario } from "../../checker/semantics/scenario.ts";
 import { InputError } from "../../checker/util/errors.ts";
 import { choosingBy } from "../../checker/util/random.ts";
-import { generateRun } from "./generate.ts";
+import { checkRun, drawRun } from "./draw.ts";
 import { isFault, type Move } from "./moves.ts";
 import { fitScenario, listFaults, listMilder, type Plan } from "./scenarios.ts";
 import { performLoosely, recordScript, type Script } from "./script.ts";
@@ -16,8 +17,14 @@ export interface Cursor {
   readonly effort: { left: number };
 }
 
-/** A changed script, or a new random run. */
-type Proposal = Script | { readonly scenario: Scenario; readonly seed: number; readonly steps: number | undefined };
+/** A new random run. */
+interface Search {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly steps: number | undefined;
+}
+
+type Proposal = Script | Search;
 
 /** A list of proposals, each of which is made only when it is needed. */
 type Pass = readonly (() => Proposal)[];
@@ -30,15 +37,16 @@ export function* listSmaller(plan: Plan, run: Stepper, from?: Cursor): Generator
   const passes = listPasses(plan, run);
   // An error may have left the tables of the stage half written.
   let stage: Stage | null = run.broken === null ? run.stage : null;
+  const search = (on: Stage, { scenario, seed, steps }: Search): Stepper => {
+    const setting = new Setting(plan.findTeams(scenario.nodes), scenario, []);
+    return checkRun(on, drawRun(setting, choosingBy(seed, scenario.nodes), steps));
+  };
   const perform = (proposal: Proposal): Stepper => {
     const { scenario } = proposal;
     if (JSON.stringify(stage?.space.scenario) !== JSON.stringify(scenario)) {
       stage = createStage(plan.model, scenario, plan.parameters, run.stage.claims);
     }
-    const other =
-      "moves" in proposal
-        ? performLoosely(stage!, proposal)
-        : generateRun(stage!, choosingBy(proposal.seed, scenario.nodes), proposal.steps);
+    const other = "moves" in proposal ? performLoosely(stage!, proposal) : search(stage!, proposal);
     if (other.broken !== null) stage = null;
     return other;
   };

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
+import { describe, expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import type { Raft, RaftState } from "../../../spec/algorithms/raft/vocabulary.ts";
 import { eventually, never, sometimes } from "../../../spec/claim.ts";
@@ -12,6 +12,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { leads } from "../../../spec/world.ts";
 import { retake, scheduleOf } from "../../checker/index.ts";
 import { arbitraryRuns, checkAllStates, checkRuns, type Run, type RunArbitrary, typedRuns } from "../index.ts";
+import { Runs } from "../run.ts";
 import { createVotes, type Ping, pingModel, type Votes } from "./models.ts";
 
 const votes = createVotes();
@@ -167,6 +168,47 @@ test("A reducer that throws is reported with a shrunk run", () => {
   ]) {
     expect(check).toThrow(/broken[\s\S]*The run that leads there:\n {2}2 processes, [\s\S]*replay: /);
   }
+});
+
+describe("the runs that call the reducer directly", () => {
+  const faults = { requests: 0 };
+
+  function withStep(step: typeof pingModel.protocol.step): Model<Ping> {
+    return { ...pingModel, claims: [never<Ping>("false", () => false)], protocol: { ...pingModel.protocol, step } };
+  }
+
+  test("A reducer that is not deterministic is noticed", () => {
+    let calls = 0;
+    const model = withStep((cluster, state, event) =>
+      event.type === "receive" ? [calls++] : pingModel.protocol.step(cluster, state, event),
+    );
+    expect(catchError(() => checkRuns(model, { faults, nodes: 2 })).code).toBe("protocol-impure");
+  });
+
+  test("A reducer that changes its state is noticed", () => {
+    const step: typeof votes.protocol.step = (cluster, state, event) => {
+      const answer = votes.protocol.step(cluster, state, event);
+      if (event.type === "receive") Object.assign(state, answer[0]);
+      return answer;
+    };
+    const model = { ...votes, protocol: { ...votes.protocol, step } };
+    expect(catchError(() => checkRuns(model, { faults, nodes: 3 })).code).toMatch(/^protocol-mutat/);
+  });
+
+  test("A violation and an exception are reported although their run is not in the sample", () => {
+    const options = { faults: { ...faults, losses: 3 }, nodes: 4 };
+    const claim = never<Ping>("three losses", (world) => world.faults.losses === 3);
+    const throwing = never<Ping>("throws", (world) => claim.holds(world) && JSON.parse("broken"));
+    const source = new Runs("test", { ...pingModel, claims: [claim] }, options);
+    const indexes = Array.from({ length: 30 }, (_, index) => index);
+    const findFirst = (seed: number): number => indexes.findIndex((i) => source.draw(seed, i).watch.decided.size > 0);
+    // The sample has the runs 0 to 19, and 30.
+    const seed = Array.from({ length: 200 }, (_, i) => i).find((one) => findFirst(one) >= 20)!;
+    const check = (only: typeof claim): unknown =>
+      checkRuns({ ...pingModel, claims: [only] }, { ...options, seed, runs: 30 });
+    expect(catchError(() => check(claim)).cause.violated).toMatchObject([{ claim: "three losses" }]);
+    expect(catchError(() => check(throwing)).code).toBe("claim-throws");
+  });
 });
 
 test("fast-check shrinks a run for a property of the user, and prints its trace", () => {

@@ -1,13 +1,17 @@
 /** Runs have the semantics of the explorer: they take all its steps, and no others. */
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { anyModel } from "../../catalogue/registry.ts";
+import { Setting } from "../../checker/hunt/setting.ts";
+import { Teams } from "../../checker/hunt/teams.ts";
 import { canonical, choosingBy } from "../../checker/index.ts";
 import { type Place, Simulation } from "../../checker/simulate/simulation.ts";
 import { snapshotOf } from "../../checker/state-space/snapshots.ts";
+import { arbitraryModel, arbitraryScenario } from "../../checker/test/generators/random-protocol.ts";
 import type { Faults } from "../index.ts";
 import { createScenario } from "../options.ts";
 import { Runs } from "../run.ts";
-import { generateRun } from "../runs/generate.ts";
+import { checkRun, drawRun } from "../runs/draw.ts";
 import { createStage } from "../runs/stepper.ts";
 import { createVotes, pingModel } from "./models.ts";
 
@@ -45,9 +49,12 @@ test.each<readonly [number, Faults]>([
   }
 
   const stage = createStage(anyModel(pingModel), scenario, null, []);
+  const setting = new Setting(new Teams(anyModel(pingModel), nodes, null), scenario, []);
   const [taken, known] = [new Set<string>(), new Set<string>()];
   for (let seed = 0; seed < 30_000 && (seed < 200 || taken.size < expected.size); seed++) {
-    const { states, actions } = generateRun(stage, choosingBy(seed), 30);
+    const drawn = drawRun(setting, choosingBy(seed), 30);
+    const { states, actions } = checkRun(stage, drawn);
+    if (actions.length < drawn.moves.length) expect.unreachable(`The stepper refuses a step with the seed ${seed}`);
     for (const [i, { action }] of actions.entries()) {
       const key = `${states[i]} ${states[i + 1]} ${JSON.stringify(action)}`;
       if (known.has(key)) continue;
@@ -57,6 +64,21 @@ test.each<readonly [number, Faults]>([
   }
   expect([...taken].filter((step) => !expected.has(step))).toEqual([]);
   expect([...expected].filter((step) => !taken.has(step)).slice(0, 3)).toEqual([]);
+});
+
+test("A stepper takes all moves of a drawn run, and ends in the same states", { tags: "random" }, () => {
+  fc.assert(
+    fc.property(arbitraryModel, arbitraryScenario, fc.nat(), (given, { failingLinks: _, ...scenario }, seed) => {
+      const model = anyModel(given);
+      const setting = new Setting(new Teams(model, scenario.nodes, null), scenario, []);
+      const drawn = drawRun(setting, choosingBy(seed), 25);
+      const { stage, state, moves } = checkRun(createStage(model, scenario, model.parameters, []), drawn);
+      expect(moves).toHaveLength(drawn.moves.length);
+      const { processes } = snapshotOf(stage.space, state);
+      expect(processes.map(({ state }) => state)).toEqual(drawn.watch.views.map(({ state }) => state));
+    }),
+    { numRuns: Number(process.env["INTERREGNUM_RUNS"] ?? 300), endOnFailure: true },
+  );
 });
 
 test("Among 100 processes, no message crosses a partition or a missing link", { tags: "long" }, () => {
