@@ -25,6 +25,8 @@ interface AnyClaim<V extends Vocabulary> {
    * checked, but may fail.
    */
   readonly under: readonly Crisis[];
+  /** Marks that the claim is made only for runs without requests. The checker then adds none of its own accord. */
+  readonly withoutRequests?: boolean;
   /** The history variable that the claim reads, if any. */
   readonly history?: History<V, unknown>;
   /** A `sometimes` claim that must also hold, so that this claim is not trivially true. */
@@ -120,6 +122,8 @@ export interface About<V extends Vocabulary, H = undefined> {
   readonly formula?: string;
   /** By default, the claim is made under all faults, and a `sometimes` even without faults. */
   readonly under?: readonly Crisis[];
+  /** Set it if the claim is made only for runs without requests. */
+  readonly withoutRequests?: boolean;
   readonly history?: History<V, H>;
   readonly witness?: StateClaim<V>;
   readonly needs?: Need<V>;
@@ -304,6 +308,7 @@ function aboutRuns<V extends Vocabulary, H>(
 export function isClaimed<V extends Vocabulary>(claim: Claim<V>, circumstances: Circumstances): boolean {
   const { kind, under } = claim;
   if (kind === "sometimes") return under.some((crisis) => include(circumstances, crisis));
+  if (claim.withoutRequests === true && circumstances.hasRequests === true) return false;
   const covering = under.filter((crisis) => covers(crisis, circumstances));
   return covering.some((crisis) => !(isLiveness(claim) && losesStoreBeyond(crisis, circumstances)));
 }

@@ -33,6 +33,8 @@ export interface Circumstances {
   readonly crashing?: readonly number[];
   /** The process that is the store of the model, if it has one. */
   readonly store?: number;
+  /** Set if clients may make requests. */
+  readonly hasRequests?: true;
 }
 
 /** Nothing goes wrong. */

@@ -10,7 +10,7 @@
  */
 import { ownMatrices, runCommand } from "../../model/bench/checker/commands.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { chooseEffort, usualStatesOfACell } from "../../model/checker/decide/index.ts";
+import { usualStatesOfACell } from "../../model/checker/decide/index.ts";
 import { findMissingRoom } from "../../model/checker/decide/room.ts";
 import type * as Checker from "../../model/checker/index.ts";
 import { isPath, loadModel } from "../../model/cli/load/load.ts";
@@ -46,6 +46,8 @@ function askCommand(command: string): Question {
   };
 }
 
+const releasedEffortOfACell = { choice: { goesOnAtLimit: true, statesUntilFailover: 10_000_000 } };
+
 /** The planner must find the bug with the effort of a cell of the matrix. */
 function askAboutExhibit(exhibit: Exhibit): Question {
   const load = (): Promise<Model> => modelFrom(sourcesOf(exhibit).buggy, exhibit);
@@ -55,8 +57,8 @@ function askAboutExhibit(exhibit: Exhibit): Question {
     async ask(version) {
       const { decide } = await importEntry<typeof Checker>(version, "model");
       const model = await load();
-      const limits = { maxStates: usualStatesOfACell };
-      const options = { ...limits, claims: [exhibit.claim], choice: chooseEffort(limits) };
+      const effort = version === "today" ? ({ effort: "cell" } as const) : releasedEffortOfACell;
+      const options = { maxStates: usualStatesOfACell, claims: [exhibit.claim], ...effort };
       const begun = process.cpuUsage();
       const result = decide(model, { ...exhibit.scenario, bounds: {} }, options);
       const { user, system } = process.cpuUsage(begun);

@@ -6,7 +6,7 @@
 import { describe, test } from "vitest";
 import type { Claim } from "../../spec/claim.ts";
 import { suitsAllEpochs } from "../checker/all-epochs/index.ts";
-import { createFacts, EpochGraphs } from "../checker/decide/index.ts";
+import { EpochGraphs } from "../checker/decide/index.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { catalogue, type Entry } from "./index.ts";
@@ -33,7 +33,7 @@ function listHolding(entry: Entry): readonly string[] {
   const claims = listBounded(entry);
   const question = { model, scenario, claims, options: { parameters: parameters ?? model.parameters ?? null } };
   const graphs = new EpochGraphs();
-  finish(graphs.build(question, limits, createFacts()));
+  finish(graphs.build(question, limits));
   return graphs.read(question)?.search.verdicts.map(({ claim }) => claim) ?? [];
 }
 

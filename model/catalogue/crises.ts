@@ -158,8 +158,7 @@ export function findOpenFault(
 ): OpenFault | undefined {
   const budget = tickBudgets.find((name) => scenario[name] && given[name] === undefined);
   if (budget === undefined || (budget !== "missedTicks" && !isOwn)) return undefined;
-  const least = { ...changes.delay, ...changes["fast clock"] }[budget];
-  return { ...openFault(budget, scenario[budget]!, least), mayBeCounted: isOwn };
+  return { ...openFault(budget, scenario[budget]!), mayBeCounted: isOwn };
 }
 
 /** If a link is missing: all links except the one between processes 2 and 3, which are neighbours in a ring. */

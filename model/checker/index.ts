@@ -28,7 +28,6 @@ export {
   type MeanOptions,
   meanCosts,
 } from "./costs/index.ts";
-export type { ChoiceOptions } from "./decide/choice-options.ts";
 export { type DecideOptions, decide, deciding } from "./decide/decide.ts";
 export type { Decision, Trial } from "./decide/decision.ts";
 export type { FailoverCoverage } from "./decide/failover.ts";

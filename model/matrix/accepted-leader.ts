@@ -13,7 +13,14 @@ import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { steppingDownClaims } from "../catalogue/leaders.ts";
-import { addRefutations, findSource, isRefusal, listRefutations, mayDrift } from "../checker/decide/index.ts";
+import {
+  addRefutations,
+  findSource,
+  isRefusal,
+  listRefutations,
+  mayDrift,
+  usualStatesOfACell,
+} from "../checker/decide/index.ts";
 import { isClaimedIn, lacksNeed } from "../checker/explore/tested.ts";
 import {
   configurationsOf,
@@ -127,10 +134,10 @@ function readGraphs(
 /** Decides whether every epoch that had a leader stays known; `null` if that is false or undecided. */
 function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Generator<Progress, Known | null> {
   const { model, scenario } = question;
-  const { parameters, signal, memory, choice } = question.options;
+  const { parameters, signal, memory, effort = "check", maxStates: limit = usualStatesOfACell } = question.options;
   // In a matrix, this search keeps to the effort of the others.
-  const effort = choice?.goesOnAtLimit === true ? choice.statesUntilFailover : undefined;
-  const maxStates = Math.min(withoutBounds.maxStates, effort ?? withoutBounds.maxStates);
+  const isLow = effort === "glance" || (effort === "cell" && limit < usualStatesOfACell);
+  const maxStates = Math.min(withoutBounds.maxStates, isLow ? limit : withoutBounds.maxStates);
   const { spread: _, ...given } = { ...question.bounds, ...scenario.bounds } as Scenario["bounds"];
   const hasBounds = Object.keys(given).some((name) => findMeasure(model, name) !== undefined);
   const bounds = hasBounds ? given : { ...given, ...withoutBounds.bounds };
@@ -143,7 +150,7 @@ function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Gener
       {
         ...{ parameters, triesRequests, ...(signal && { signal }), ...(memory && { memory }) },
         ...(!hasBounds && { relativeEpochs: true, maxStates }),
-        ...(effort !== undefined && { maxStates }),
+        ...(effort !== "check" && { maxStates }),
       },
     );
     const { verdict, withRequests } = found.verdicts[0]!;

@@ -30,17 +30,14 @@ import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns } from "../catalogue/leaders.ts";
 import { steppingDownClaimsFor } from "../catalogue/recoveries.ts";
 import {
-  addOutlook,
-  addWalksWithRequests,
   createFacts,
   EpochGraphs,
   findWiderScenario,
   hasRequests,
+  isAskedWithRequests,
   isRefutable,
   lengthenFault,
   raiseBounds,
-  refuteInLongerPause,
-  shorten,
 } from "../checker/decide/index.ts";
 import {
   type DecideOptions,
@@ -53,7 +50,7 @@ import {
   type Verdict,
 } from "../checker/index.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
-import { addRecoveryOutlook, decideRecoveryOf, expectRecovery } from "./any-recovery.ts";
+import { decideRecoveryOf, expectRecovery } from "./any-recovery.ts";
 import { decideWithStore } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
@@ -62,7 +59,6 @@ import { addRuns, type Trial } from "./trial.ts";
 
 interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
   readonly isTooLarge?: boolean;
-  readonly hasOutlook?: boolean;
 }
 
 /**
@@ -73,18 +69,15 @@ export function* decideClaims(
   model: Model,
   entry: Entry,
   limit: () => Limits,
-  { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
+  { testsBounds = true, isTooLarge = false, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
   const limits = limit();
   const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isEnough) => {
     const keepsLimit = isEnough || (isTooLarge && recorded === undefined);
     const options = chooseOptions(entry, limits, { keepsLimit });
-    return decideWithStore(model, entry, function* (asked, scenario) {
-      const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
-      if (!hasOutlook) return first;
-      const second = yield* addOutlook(asked, first, { ...options, ...limit() });
-      return yield* addWalksWithRequests(asked, second, { ...options, ...limit() });
-    });
+    return decideWithStore(model, entry, (asked, scenario) =>
+      deciding(asked, scenario, { ...options, testsBounds, recorded }),
+    );
   });
   return countRequests(model, entry, decision);
 }
@@ -96,7 +89,7 @@ export function* decideClaims(
 function countRequests(model: Model, { given = [] }: Entry, decision: Decision): Decision {
   const needsRequest = !given.includes("requests") && decision.scenario.requests === 0 && hasRequests(model, decision);
   const verdicts = decision.verdicts.map((one): Verdict => {
-    if (one.verdict !== "holds" || !isRefutable(one)) return one;
+    if (one.verdict !== "holds" || !isAskedWithRequests(one)) return one;
     const isOpen = isCutWithRequests(one) || (needsRequest && (one.withRequests?.same ?? 0) === 0);
     return isOpen ? { ...one, verdict: "holds within bounds", isWholeWithoutRequests: true } : one;
   });
@@ -106,7 +99,8 @@ function countRequests(model: Model, { given = [] }: Entry, decision: Decision):
 /** Whether runs with requests, and no others, were cut off: by a bound, or by code that cannot be followed in all terms. */
 export function isCutWithRequests({ withRequests }: Verdict): boolean {
   if (withRequests === undefined) return false;
-  return withRequests.obstacle !== undefined || countRequestsWithinBounds(withRequests) > withRequests.same;
+  const { obstacle, same } = withRequests;
+  return obstacle !== undefined || (same === 0 && countRequestsWithinBounds(withRequests) > 0);
 }
 
 /** Whether a verdict says nothing about the requests that a model has, not even within bounds. */
@@ -127,7 +121,7 @@ export function* lengthenEntry(
 ): Generator<Progress, Entry & Pick<Answer, "isFaultHarmless">> {
   const { model, scenario, parameters, fault, recorded, facts = createFacts() } = entry;
   if (fault === undefined) return entry;
-  const found = yield* lengthenFault({ model, options: { ...limits, parameters }, choice: { facts } }, scenario, fault);
+  const found = yield* lengthenFault({ model, options: { ...limits, parameters }, facts }, scenario, fault);
   if (found !== null) return { ...entry, scenario: found };
   // Walks that see nothing are no reason to test less than an expected table has.
   const ticks = Math.max(scenario[fault.budget]!, recorded?.faults?.[fault.budget] ?? 0);
@@ -144,9 +138,7 @@ function fix(entry: Entry, scenario: Scenario): Entry {
 /** A row while it is decided. */
 interface Row {
   readonly asked: Entry;
-  /** The limits of the whole row. */
-  readonly limits: Limits;
-  /** Those of one question. */
+  /** The limits of one question. */
   readonly limit: () => Limits;
 }
 
@@ -172,7 +164,7 @@ export function* decideAnyEntry(given: Entry, isRecoveryAsked: boolean, limits: 
   const lengthened = yield* lengthenEntry(given, limits);
   const asked = { ...lengthened, graphs: expectQuestions(lengthened, isRecoveryAsked) };
   // A table that is compared with a file must not depend on how busy the machine is.
-  const row = { asked, limits, limit: (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits) };
+  const row = { asked, limit: (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits) };
   const leaders = yield* decideLeaders(row);
   const own = yield* decideOwnClaims(row, leaders);
   if (own !== undefined) asked.onClaims?.(own);
@@ -242,10 +234,7 @@ function* decideOwnClaims({ asked, limit }: Row, leaders: Leaders): Generator<Pr
   const { widened, decision } = leaders;
   const isTooLarge =
     widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
-  const own =
-    leaders.own ?? (yield* decideClaims(asked.own, asked, limit, { isTooLarge, recorded: asked.recorded?.own }));
-  const options = chooseOptions(fix(asked, widened.scenario), limit(), { keepsLimit: true });
-  return yield* refuteInLongerPause(asked.own, own, { given: asked.scenario, wider: widened.scenario }, options);
+  return leaders.own ?? (yield* decideClaims(asked.own, asked, limit, { isTooLarge, recorded: asked.recorded?.own }));
 }
 
 /** If epochs tell two leaders apart within bounds, looks for an old leader that stays just beyond them. */
@@ -256,23 +245,19 @@ function* lookBeyondBounds({ limit }: Row, { widened, exploration, trial }: Safe
   // Infinite runs say nothing on a duplicating network: see `scenarioOf`.
   if (!needsRuns(exploration.verdicts) || !isCut || scenario.network === "duplicating") return trial;
   const stepping = changed(model, { claims: steppingDownClaimsFor(entry) });
-  const manner = { testsBounds: false, isTooLarge: true, hasOutlook: false };
+  const manner = { testsBounds: false, isTooLarge: true };
   const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
   return beyond.verdicts.some(({ verdict }) => verdict === "violated") ? addRuns(trial, asWhole(beyond)) : trial;
 }
 
 /** The third question. */
 function* decideRecovery(
-  { asked, limits, limit }: Row,
+  { asked, limit }: Row,
   { widened, exploration, trial }: Safety,
 ): Generator<Progress, Pick<Answer, "recovery" | "trial">> {
   const entry = asExplored(widened, exploration);
-  const { model, scenario } = entry;
-  // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
-  const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
-  const most = isBrief && !model.epochs ? shorten(limits) : limit();
-  const recovery = yield* decideRecoveryOf(entry, most, isBrief);
-  const found = yield* addRecoveryOutlook(widened, { recovery, exploration, trial }, limit());
+  const { scenario } = entry;
+  const found = yield* decideRecoveryOf(entry, limit());
   if (widened === asked || found.recovery === "never again") return { trial, recovery: without(found) };
   // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
   const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);

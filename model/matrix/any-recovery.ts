@@ -11,19 +11,11 @@ import {
   stayingIn,
   steppingDownClaimsFor,
 } from "../catalogue/recoveries.ts";
-import { addOutlook, type EpochGraphs, findSource, isPartOf, statesOfFirstLevels } from "../checker/decide/index.ts";
-import {
-  type Decision,
-  deciding,
-  type Exploration,
-  type Limits,
-  type Progress,
-  type Verdict,
-} from "../checker/index.ts";
+import { type EpochGraphs, findSource, isPartOf } from "../checker/decide/index.ts";
+import { type Decision, deciding, type Limits, type Progress, type Verdict } from "../checker/index.ts";
 import { decideWithAcceptance, listStandIns } from "./accepted-leader.ts";
 import { asExplored } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
-import { type RecoveryResult, recoveryOf } from "./cell-result.ts";
 import { chooseOptions } from "./effort.ts";
 import { decideWithCellOf } from "./recorded-cell.ts";
 
@@ -38,12 +30,13 @@ export function* decideRecoveryOf(
   const { scenario } = entry;
   const model = modelOf(entry);
   const usual = chooseOptions(entry, limits, { keepsLimit, isRecovery: true });
-  // The real epochs mostly have no end, so relative ones get their turn early.
-  const isEarly = model.epochs !== undefined && scenario.timing === "timely";
-  const choice = { ...usual.choice, ...(isEarly && { from: statesOfFirstLevels }) };
+  const recorded = entry.recorded?.recovery && {
+    claims: model.claims.map(({ name }) => name),
+    bounds: entry.recorded.recovery,
+  };
   // Further loops would not change the cell, but they could violate a claim of the protocol.
   const worst = entry.own?.claims.some(isLiveness) ? undefined : oneCanLeadAgain().name;
-  const options = { ...usual, staysAfter: true, testsBounds: true, worst, choice };
+  const options = { ...usual, staysAfter: true, testsBounds: true, worst, recorded, reportsLongRun: needsLongWalks };
   const question = { model, scenario, options, refused: steppingDownClaimsFor(entry), bounds: {} };
   const plan = (): Generator<Progress, Decision> =>
     decideWithAcceptance(question, (asked) => deciding(asked, scenario, options));
@@ -56,26 +49,6 @@ export function expectRecovery(graphs: EpochGraphs, { lookForRecovery: _, ...giv
   if (!isPartOf(entry.scenario, given.scenario) || !isPartOf(given.scenario, entry.scenario)) return;
   const model = modelOf(entry);
   graphs.expect(model).expect(changed(model, { claims: listStandIns(steppingDownClaimsFor(entry)) }));
-}
-
-/** If recovery is undecided, adds its outlook, within the bounds of the search for safety. Yields progress. */
-export function* addRecoveryOutlook(
-  asked: Entry,
-  known: RecoveryResult & { readonly exploration: Exploration },
-  limits: Limits,
-): Generator<Progress, RecoveryEvidence> {
-  const { recovery, exploration: safety } = known;
-  if (recoveryOf(known).word !== "undecided") return recovery;
-  const { entry, exploration } = recovery;
-  const recorded = asked.recorded?.recovery && { claims: [], bounds: asked.recorded.recovery };
-  const options = { ...chooseOptions(asked, limits, { isRecovery: true }), recorded };
-  const decision = yield* addOutlook(modelOf(entry), exploration, options, {
-    scenario: { ...entry.scenario, bounds: { ...asked.scenario.bounds, ...safety.scenario.bounds } },
-    bounds: safety.verdicts.find(({ verdict, bounds }) => verdict === "holds within bounds" && bounds)?.bounds,
-    isSearched: true,
-    isWalked: needsLongWalks,
-  });
-  return { ...(recovery.longRun && { longRun: recovery.longRun }), ...readEvidence(entry, decision) };
 }
 
 function readEvidence(entry: Entry, { trial, ...decision }: Decision): RecoveryEvidence {

@@ -3,7 +3,7 @@
 import { isLiveness } from "../../spec/claim.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { listPromises } from "../catalogue/promised.ts";
-import { Attempt, measureEffort } from "../checker/decide/index.ts";
+import { measureEffort, searchWithin } from "../checker/decide/index.ts";
 import { type Exploration, InputError, type Limits, type Progress } from "../checker/index.ts";
 import { findForeign } from "../checker/semantics/foreign.ts";
 
@@ -25,7 +25,7 @@ export function* searchEarly(entry: Entry, limits: Limits): Generator<Progress, 
       endAtViolation: true,
       findsGrowth: false,
     };
-    return yield* new Attempt(changed(own, { claims: promises }), scenario, options).spending(mostWork);
+    return yield* searchWithin(changed(own, { claims: promises }), scenario, options, { work: mostWork });
   } catch (error) {
     // The rows report a faulty protocol, each with its own faults.
     if (error instanceof InputError) return null;

@@ -9,11 +9,12 @@ import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
 import { lookedAtForRecovery, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { createFacts } from "../checker/decide/facts.ts";
 import { countWalkSteps, findFailover } from "../checker/decide/failover.ts";
-import { findLongRun } from "../checker/decide/long-run.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { isReplacedWithin } from "../checker/decide/replacement.ts";
 import { finish } from "../checker/explore/explore.ts";
+import { hunt } from "../checker/hunt/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
+import { checkModel } from "../checker/semantics/check-model.ts";
 import { plainName } from "../output/text/words.ts";
 import { type MapCell, mapOf } from "./map.ts";
 
@@ -62,8 +63,11 @@ describe("where a cell can recover, a leader is replaced within the bounds, and 
   const entries = catalogue.filter((entry) => entry.row !== null && cellOf(entry).marks[1].word === "can recover");
   test.for(entries.map(lookedAtForRecovery))("$id", (entry) => {
     const { model, scenario, parameters } = entry;
-    const subject = { model, options: { parameters }, choice: { facts: createFacts() } };
+    const subject = { model, options: { parameters }, facts: createFacts() };
     expect(finish(isReplacedWithin(subject, scenario))).toBe(true);
-    expect(finish(findLongRun(model, scenario, recoveryClaimsFor(entry)[0]!, { parameters }))?.steps).toBeUndefined();
+    const unbounded = { ...scenario, bounds: {} };
+    const grounds = [{ scenario: unbounded, claims: recoveryClaimsFor(entry).slice(0, 1) }];
+    const question = { model: checkModel(model, "hunt"), parameters: parameters ?? model.parameters ?? null, grounds };
+    expect(finish(hunt({ ...question, least: unbounded, moves: 50_000, seed: 1 }))).toEqual([]);
   });
 });

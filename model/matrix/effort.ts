@@ -1,6 +1,6 @@
 /** The options and the limits of the searches for a cell that is not recorded. */
 import type { Entry } from "../catalogue/entry.ts";
-import { chooseEffort, measureEffort } from "../checker/decide/index.ts";
+import { measureEffort } from "../checker/decide/index.ts";
 import type { DecideOptions, Limits } from "../checker/index.ts";
 
 /** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
@@ -9,9 +9,9 @@ export function chooseOptions(
   limits: Limits,
   { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
 ): DecideOptions {
-  const choice = { ...chooseEffort(limits, keepsLimit), facts };
+  const effort = keepsLimit ? "glance" : "cell";
   const triesRequests = !given.includes("requests");
-  return { ...limits, parameters, fault, isRecovery, triesRequests, graphs, choice };
+  return { ...limits, parameters, fault, isRecovery, triesRequests, graphs, facts, effort };
 }
 
 /** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */

@@ -30,8 +30,8 @@ export function joinClaims(leaders: Model, given: Model): Model | null {
 }
 
 /** What else a verdict depends on. */
-function describe({ witness, needs, relativeEpochs, mayForget }: Claim): string {
-  return JSON.stringify([witness?.name, needs?.words, relativeEpochs, mayForget]);
+function describe({ witness, needs, relativeEpochs, mayForget, withoutRequests }: Claim): string {
+  return JSON.stringify([witness?.name, needs?.words, relativeEpochs, mayForget, withoutRequests]);
 }
 
 /** The part of a joint decision that is about the claims of one of the two models. */

@@ -106,10 +106,7 @@ test("a violation with two late ticks is found, although the longer delay has to
     faults.lateTicks === 2 && processes.every(({ leadership }) => leadership.epoch === 6);
   const model = { ...anyModel(withFlaw("none")), claims: [never("late in the sixth term", isLate)] };
   const scenario = { ...calmScenario, nodes: 2, lateTicks: 9 };
-  const options = { strategy: "breadth", maxStates: explore(model, { ...scenario, lateTicks: 2 }).states + 1 } as const;
-  expect(decide(model, scenario, options).verdicts[0]!.verdict).toBe("undecided");
-  expect(
-    decide(model, scenario, { ...options, fault: { budget: "lateTicks", shorter: 2, longer: [] } }).verdicts[0]!
-      .verdict,
-  ).toBe("violated");
+  const maxStates = explore(model, { ...scenario, lateTicks: 2 }).states + 1;
+  expect(decide(model, scenario, { strategy: "breadth", maxStates }).verdicts[0]!.verdict).toBe("undecided");
+  expect(decide(model, scenario, { maxStates }).verdicts[0]!.verdict).toBe("violated");
 });

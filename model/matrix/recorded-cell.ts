@@ -27,7 +27,6 @@ import { leadersClaims, nameImplying } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, modelOf, recovering } from "../catalogue/recoveries.ts";
 import {
   addRefutations,
-  chooseEffort,
   countRuns,
   type DecideOptions,
   isFinished,
@@ -74,7 +73,7 @@ interface CellAnswers {
 }
 
 /** A lower effort than the planner's own. */
-export type Effort = Pick<DecideOptions, "maxStates" | "choice">;
+export type Effort = Pick<DecideOptions, "maxStates" | "effort">;
 
 /**
  * Runs the planner and the searches of the cell. Yields progress.
@@ -98,7 +97,7 @@ export function* decideWithCell(
   const known = early?.search.verdicts.filter(({ claim }) => claims.includes(claim)) ?? [];
   const maxStates = usualStatesOfACell;
   const isEnough = early !== undefined && (!isRecovery || isRecoverySettled(question, early));
-  const effort = isEnough ? { maxStates, choice: chooseEffort({ maxStates }) } : {};
+  const effort: Effort = isEnough ? { maxStates, effort: "cell" } : {};
   const decision = yield* plan(known, effort);
   const answers = early ?? (mayImprove(scenario, decision) ? yield* search(question) : undefined);
   return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);

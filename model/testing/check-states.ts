@@ -79,8 +79,6 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   const result = decideOrExplain(complete, scenario, options.claims !== undefined, {
     ...{ claims, parameters, maxStates, memory: measureHeap, endAtViolation: true },
     triesRequests: faults.requests === undefined,
-    // Breadth first has its whole turn, so that a trace is a shortest one.
-    choice: { from: Number.POSITIVE_INFINITY, goesOnAtLimit: options.maxStates === undefined },
   });
   const judgement = judge(result, { demanded: options.claims ?? [] });
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
@@ -116,6 +114,10 @@ function describeRemedy(reason: Reason, model: Model, result: Decision): string 
     case "no room":
     case "no failover":
       return `${cause}. Raise the option bounds.`;
+    case "chosen bounds": {
+      const chosen = Object.assign({}, result.scenario.bounds, ...result.verdicts.map(({ bounds }) => bounds));
+      return `${cause}. To accept them, give the option bounds: ${printable(JSON.stringify(chosen))}.`;
+    }
     case "requests":
       return `${cause}. To leave them out, add requests: 0 to the option faults.`;
     case "may loop":

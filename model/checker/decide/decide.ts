@@ -1,4 +1,4 @@
-/** The one way to a verdict: it chooses searches, tests what they left out, and merges what they found. */
+/** The one way to a verdict. `plan.ts` has its steps. */
 
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
@@ -7,14 +7,17 @@ import { dropOptions, readInput } from "../explore/input.ts";
 import type { Verdict } from "../explore/result.ts";
 import { markUncalled } from "../explore/tested.ts";
 import { checkModel } from "../semantics/check-model.ts";
-import { readKeys } from "../semantics/known-keys.ts";
+import { checkScenario } from "../semantics/check-scenario.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import type { Progress } from "../state-space/limits.ts";
-import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
+import { checkLimits, type Progress } from "../state-space/limits.ts";
+import { conclude, listVerdictsSoFar } from "./conclude.ts";
+import { countRuns } from "./count-runs.ts";
 import type { Decision } from "./decision.ts";
-import { EpochGraphs } from "./epoch-graphs.ts";
+import { areAlike } from "./facts.ts";
 import { Inquiry } from "./inquiry.ts";
-import { choosing, followPlan } from "./plan.ts";
+import { addNotes, noteGrowth } from "./notes.ts";
+import { type DecideOptions, decideKeys } from "./options.ts";
+import { followPlan } from "./plan.ts";
 
 export type { DecideOptions };
 
@@ -22,8 +25,8 @@ export type { DecideOptions };
  * Decides the claims of a model in a scenario, as the command `check` does. {@link judge} says whether that is a pass.
  *
  * @remarks
- * It begins breadth first, and tries other searches if there are many states. The
- * same input gives the same result.
+ * It begins breadth first, takes random runs, and tries other searches if there are many states. The same input gives the
+ * same result.
  *
  * @throws InputError if the model, the scenario or an option is invalid
  * @throws ProtocolError if the protocol breaks its contract; a {@link StepError} with a run if it throws in a step
@@ -33,7 +36,7 @@ export type { DecideOptions };
  * import { calmScenario, decide } from "interregnum/model";
  * import { raftModel } from "interregnum/raft/model";
  *
- * const { verdicts } = decide(raftModel, calmScenario, { claims: ["at most one leads"], choice: { from: 20_000 } });
+ * const { verdicts } = decide(raftModel, calmScenario, { claims: ["at most one leads"] });
  * ```
  */
 export function decide<V extends Vocabulary>(
@@ -53,7 +56,7 @@ export function* deciding<V extends Vocabulary>(
   return yield* decidingAloud(model, scenario, options);
 }
 
-/** Does the same as {@link deciding}. Before it yields, it tells the verdicts so far, which later searches may change. */
+/** Does the same as {@link deciding}. Before it yields, it tells the verdicts so far, which later steps may change. */
 export function* decidingAloud<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
@@ -61,52 +64,27 @@ export function* decidingAloud<V extends Vocabulary>(
   tell?: (verdicts: readonly Verdict[]) => void,
 ): Generator<Progress, Decision> {
   const complete = checkModel<Vocabulary>(model, "decide");
-  const ofInput = readInput(complete, scenario, options, "decide", decideKeys);
-  const { choice = {}, graphs = new EpochGraphs() } = options;
-  const unknown = [...ofInput, ...readKeys(choice, choiceKeys, "the option choice")];
-  const inquiry = new Inquiry(complete, dropOptions(scenario), { ...options, graphs }, choosing);
+  const unknown = readInput(complete, scenario, options, "decide", decideKeys);
+  checkScenario(complete, scenario);
+  checkLimits(options);
+  const inquiry = new Inquiry(complete, dropOptions(scenario), options);
   for (const progress of followPlan(inquiry)) {
-    tell?.(inquiry.verdictsSoFar);
-    yield progress;
+    tell?.(listVerdictsSoFar(inquiry));
+    yield addGrowth(inquiry, progress);
   }
-  const decision = inquiry.decision!;
+  let decision = inquiry.refusals.explain(yield* noteGrowth(inquiry, conclude(inquiry)));
+  // A counterexample counts for every claim that it violates.
+  for (const search of [decision, ...(decision.trial?.refutations ?? [])])
+    decision = countRuns(complete, decision, [search], search);
+  decision = yield* addNotes(inquiry, decision);
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
   return { ...decision, verdicts: markUncalled(decision.verdicts), ...(unused.length > 0 && { unused }) };
 }
 
-const decideKeys: readonly (keyof DecideOptions)[] = [
-  "testsBounds",
-  "triesRequests",
-  "triesLongPause",
-  "findsDeadEnd",
-  "recorded",
-  "fault",
-  "isRecovery",
-  "worst",
-  "graphs",
-  "choice",
-];
-const choiceKeys: readonly (keyof ChoiceOptions)[] = [
-  "now",
-  "lastResort",
-  "from",
-  "grace",
-  "patience",
-  "goesOnAtLimit",
-  "statesUntilFailover",
-  "hasWalks",
-  "facts",
-];
-
-/** The second half of {@link deciding}: it tests the result of a search that the caller has made. Yields progress. */
-export function* tryWhatIsLeftOut(
-  model: Model,
-  first: Decision,
-  options: DecideOptions,
-): Generator<Progress, Decision> {
-  const { graphs = new EpochGraphs() } = options;
-  const inquiry = new Inquiry(model, first.scenario, { ...options, graphs }, choosing);
-  inquiry.decision = first;
-  const decision = yield* followPlan(inquiry);
-  return { ...decision, verdicts: markUncalled(decision.verdicts) };
+/** Adds what long walks have seen to grow in the given scenario. */
+function addGrowth({ facts, given }: Inquiry, progress: Progress): Progress {
+  const known = facts.growths.find(
+    ({ scenario, isBrief, growth }) => growth && !isBrief && areAlike(scenario, given.scenario),
+  );
+  return known === undefined ? progress : { ...progress, endless: known.growth! };
 }

@@ -4,7 +4,7 @@ import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { FailoverCoverage } from "./failover.ts";
-import type { TickBudget } from "./harder.ts";
+import type { TickBudget } from "./open-fault.ts";
 
 /** The searches in other scenarios than the given one. Each has only the verdicts that replace earlier ones. */
 export interface Trial {
@@ -65,6 +65,9 @@ export interface Decision extends Exploration {
   readonly deadEnd?: Trace;
 }
 
+/** A fair run that has not met a claim, as long as it was followed. */
+export type LongRun = NonNullable<Verdict["longWalk"]>;
+
 /** The search in another scenario that decided a claim, if any. */
 export function findSource(claim: string, trial: Trial | undefined): Exploration | undefined {
   const all = [...(trial?.refutations ?? []), trial?.recorded, trial?.inAllEpochs, trial?.raised];
@@ -74,6 +77,11 @@ export function findSource(claim: string, trial: Trial | undefined): Exploration
 /** Whether a run could still violate a claim. */
 export function isRefutable({ kind, verdict }: Verdict): boolean {
   return kind !== "sometimes" && verdict !== "violated";
+}
+
+/** Whether a run with a request could still violate a claim, and would count. */
+export function isAskedWithRequests(verdict: Verdict): boolean {
+  return isRefutable(verdict) && verdict.withoutRequests !== true;
 }
 
 /** Whether a claim is undecided, or has a long run in a longer fault than that of its verdict. */
@@ -108,4 +116,17 @@ export function listRefutations(search: Decision, claims: readonly string[]): re
 export function keepOnly(search: Exploration, verdict: Verdict): Exploration {
   const { growth: _, covered: __, unmarked: ___, trial: ____, ...rest }: Decision = search;
   return { ...rest, verdicts: [verdict] };
+}
+
+/** A verdict without its answer. */
+export function leaveUndecided({ claim, title, kind, claimed, under, witnessOf }: Verdict): Verdict {
+  return {
+    claim,
+    ...(title && { title }),
+    kind,
+    verdict: "undecided",
+    claimed,
+    under,
+    ...(witnessOf && { witnessOf }),
+  };
 }

@@ -8,8 +8,8 @@
  * **Invariant.** A claim gets its yes only from a graph of the same scenario, or of the same with more requests, which has
  * all its runs. And that graph was asked for a claim with the same predicates, history variable and fairness.
  *
- * **Example.** `check raft` asks for 1, 2 and 3 requests in turn. The graph without requests is small, so the first of
- * these calls builds the graph for 3, and the other two read it.
+ * **Example.** Under a crash, the question about leaders builds a graph that also has the claims of recovery. When
+ * recovery is asked, its claims have their yes already, and no graph is built.
  */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -27,7 +27,7 @@ import { withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { canonical } from "../util/canonical-json.ts";
 import { InputError } from "../util/errors.ts";
-import { areAlike, type Facts, isPartOf, isTooLarge } from "./facts.ts";
+import { areAlike, isPartOf } from "./facts.ts";
 
 /** What a graph is asked for. */
 export interface GraphQuestion {
@@ -60,6 +60,12 @@ interface Built {
   readonly findings: Findings | null;
 }
 
+/** A search that has reached its limits. */
+interface TooLarge {
+  readonly scenario: Scenario;
+  readonly limits: GraphLimits;
+}
+
 /** An error of a search, and the claims that it is about. */
 export interface GraphRefusal {
   readonly scenario: Scenario;
@@ -70,6 +76,7 @@ export interface GraphRefusal {
 /** Builds each graph once. All its questions must be about the same protocol with the same parameters. */
 export class EpochGraphs {
   readonly #built: Built[] = [];
+  readonly #tooLarge: TooLarge[] = [];
   readonly #expected: Claim[] = [];
   readonly #refusals: GraphRefusal[] = [];
 
@@ -81,7 +88,7 @@ export class EpochGraphs {
   }
 
   /** Builds a graph, unless one has been asked for these claims, or is known to be too large. Yields progress. */
-  *build(question: GraphQuestion, limits: GraphLimits, facts: Facts): Generator<Progress, void> {
+  *build(question: GraphQuestion, limits: GraphLimits): Generator<Progress, void> {
     const { model, options } = question;
     const scenario = { ...question.scenario, bounds: {} };
     const isNew = (claim: Claim): boolean => isComparable(claim) && !this.#isKnown(claim, scenario);
@@ -92,12 +99,12 @@ export class EpochGraphs {
     const asked = [...wanted, ...expected].filter(
       (claim, i, all) => !all.slice(0, i).some((one) => isSameQuestion(one, claim)),
     );
-    const space = { scenario, way: "all epochs", histories: [] };
     const noteSize = (): void => {
       const error = new InputError("tracker-size", "the search for all terms has too many states");
       this.#refusals.push({ scenario, error, refused: [] });
     };
-    if (isTooLarge(facts, space, limits)) return noteSize();
+    const exceeds = (one: TooLarge): boolean => one.limits.states >= limits.states && isPartOf(one.scenario, scenario);
+    if (this.#tooLarge.some(exceeds)) return noteSize();
 
     const { parameters = model.parameters ?? null, signal, memory, maxCells } = options;
     const shared = { parameters, ...(signal && { signal }), ...(memory && { memory }), ...(maxCells && { maxCells }) };
@@ -112,7 +119,7 @@ export class EpochGraphs {
       this.#built.push({ scenario, asked, findings: found === "no yes" ? null : found });
       return;
     }
-    facts.sizes.push({ ...space, ...limits, depth: 0, hasEnded: false });
+    this.#tooLarge.push({ scenario, limits });
     if (signal?.aborted !== true) noteSize();
   }
 
@@ -151,12 +158,6 @@ export class EpochGraphs {
     return this.#refusals.filter((one) => isPartOf(one.scenario, { ...scenario, bounds: {} }));
   }
 
-  /** The most states of a graph of this scenario; `undefined` if there is none. */
-  countStates(scenario: Scenario): number | undefined {
-    const alike = this.#built.filter((one) => areAlike(one.scenario, { ...scenario, bounds: {} }));
-    return alike.findLast(({ findings }) => findings !== null)?.findings?.search.states;
-  }
-
   /** Whether a claim has its yes, or has not got one from a graph with fewer runs. */
   #isKnown(claim: Claim, scenario: Scenario): boolean {
     // If fairness requires a restart, a run in which the process stays down is fair only while none is left.
@@ -186,7 +187,7 @@ interface Yes {
 }
 
 /** A claim with the fairness that applies to it. */
-function withFairness(claim: Claim, { options, scenario }: GraphQuestion): Claim {
+export function withFairness(claim: Claim, { options, scenario }: Pick<GraphQuestion, "options" | "scenario">): Claim {
   return isLiveness(claim) ? copyWith(claim, { fairness: premisesOf({ claim, good: 0 }, options, scenario) }) : claim;
 }
 

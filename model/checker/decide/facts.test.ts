@@ -5,7 +5,7 @@ import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { type Model, setTimer } from "../../../spec/index.ts";
 import { calmScenario, decide, explore, retake, type Scenario } from "../index.ts";
 import { scheduleOf } from "../trace/schedule.ts";
-import { createFacts, isPartOf, isTooLarge } from "./facts.ts";
+import { createFacts, isPartOf } from "./facts.ts";
 import { listCounterexamples, replayRuns } from "./replay.ts";
 
 test.for<[Partial<Scenario>, Partial<Scenario>]>([
@@ -38,16 +38,6 @@ test("a run of a part of a scenario can be taken in the whole", () => {
   );
 });
 
-test("a search is too large only if one with no more states has reached its limit", () => {
-  const space = { scenario: calmScenario, way: "breadth", histories: ["votes"] };
-  const facts = createFacts({ sizes: [{ ...space, states: 100, work: 5, depth: 3, hasEnded: false }] });
-  const most = { states: 100, work: 50 };
-  expect(isTooLarge(facts, { ...space, scenario: { ...calmScenario, crashes: 1 } }, most)).toBe(true);
-  expect(isTooLarge(facts, space, { ...most, states: 101 })).toBe(false);
-  expect(isTooLarge(facts, { ...space, histories: [] }, most)).toBe(false);
-  expect(isTooLarge(facts, { ...space, way: "breadth symmetry" }, most)).toBe(false);
-});
-
 /** Each timeout begins an epoch, and nobody ever leads. */
 const restless: Model = {
   protocol: {
@@ -63,12 +53,12 @@ const restless: Model = {
 };
 
 test("what grows is asked once for a scenario and all harsher ones", () => {
-  const choice = { goesOnAtLimit: true, statesUntilFailover: 0, facts: createFacts() };
+  const facts = createFacts();
   for (const losses of [0, 1]) {
-    const { growth } = decide({ ...restless, claims: [] }, { ...calmScenario, losses }, { maxStates: 20, choice });
+    const { growth } = decide({ ...restless, claims: [] }, { ...calmScenario, losses }, { maxStates: 20, facts });
     expect(growth?.field).toBe("");
   }
-  expect(choice.facts.growths.filter(({ growth }) => growth !== null)).toHaveLength(1);
+  expect(facts.growths.filter(({ growth }) => growth !== null)).toHaveLength(1);
 });
 
 test("a loop in which epochs rise counts with a lost disk, where no search could find it, but only for its own claim", () => {

@@ -1,70 +1,39 @@
 /**
- * What the searches of one protocol have learned. Later searches read it, so that no work is done twice.
- *
- * @remarks
- * No verdict is copied from this table. A fact can spare a search or choose a bound, and a run counts only after a replay.
- *
- * A fact about a scenario also applies to one with more faults. For example, diagrams that were too large without
- * faults are not begun with a crash.
+ * What walks have seen of one protocol: what grows, and where a leader is replaced. Later walks read it, so that none is
+ * taken twice. A fact can choose a search or a bound, and no verdict is copied from it.
  */
-
-import type { Exploration, Verdict } from "../explore/result.ts";
+import type { Exploration } from "../explore/result.ts";
 import { hasFailingLinks } from "../semantics/cuts.ts";
 import { calmScenario, type Scenario } from "../semantics/scenario.ts";
-import type { Trace } from "../semantics/trace-types.ts";
 import type { Growth } from "../state-space/growth.ts";
 import { canonical } from "../util/canonical-json.ts";
 
-/** The facts about one protocol with one set of parameters. They are plain data, so that a thread can hand them on. */
+/** The facts about one protocol with one set of parameters. */
 export interface Facts {
-  readonly sizes: Size[];
   readonly growths: GrowthFact[];
-  /** The scenarios in which epochs drift apart without end. */
-  readonly drifts: Scenario[];
   readonly failovers: FailoverFact[];
-  readonly runs: (KnownRun & { readonly scenario: Scenario })[];
-}
-
-/** A run, and the fairness that it has if it is infinite. */
-export interface KnownRun {
-  readonly trace: Trace;
-  /** The claim for which it was found. */
-  readonly claim?: string;
-  readonly liveness?: Verdict["liveness"] | undefined;
-}
-
-/** What the number of states of a search depends on. */
-export interface Space {
-  readonly scenario: Scenario;
-  /** The strategy and its reductions, such as `breadth relativeEpochs`. */
-  readonly way: string;
-  /** The names of the history variables. */
-  readonly histories: readonly string[];
-}
-
-/** How far a search has got. Work is in counted milliseconds. */
-export interface Size extends Space {
-  readonly states: number;
-  readonly work: number;
-  readonly depth: number;
-  readonly hasEnded: boolean;
 }
 
 /** What walks have seen to grow without end, if anything. */
-interface GrowthFact extends Space {
+export interface GrowthFact {
+  readonly scenario: Scenario;
+  readonly isBrief: boolean;
+  readonly relativeEpochs: boolean;
+  /** The names of the history variables. */
+  readonly histories: readonly string[];
   readonly growth: Growth | null;
 }
 
 /** The search that has seen a leader replaced, or `null` if this way of searching has not. */
-interface FailoverFact extends Pick<Space, "scenario" | "way"> {
+interface FailoverFact {
+  readonly scenario: Scenario;
+  readonly way: string;
   readonly found: Exploration | null;
   readonly hasThrown: boolean;
 }
 
-/** A new table. What is added to it does not change the one that it begins with. */
-export function createFacts(known: Partial<Facts> = {}): Facts {
-  const { sizes = [], growths = [], drifts = [], failovers = [], runs = [] } = known;
-  return { sizes: [...sizes], growths: [...growths], drifts: [...drifts], failovers: [...failovers], runs: [...runs] };
+export function createFacts(): Facts {
+  return { growths: [], failovers: [] };
 }
 
 /** Whether every run of `milder` is certain to be a run of `harsher`. */
@@ -87,32 +56,14 @@ export function areAlike(one: Scenario, other: Scenario): boolean {
   return isPartOf(one, other) && isPartOf(other, one);
 }
 
-function isSubspace(part: Space, whole: Space): boolean {
-  const hasHistories = part.histories.every((name) => whole.histories.includes(name));
-  return part.way === whole.way && hasHistories && isPartOf(part.scenario, whole.scenario);
-}
-
-/** Whether a search will not end within these limits, since one of a part of its states has not. */
-export function isTooLarge({ sizes }: Facts, space: Space, most: Pick<Size, "states" | "work">): boolean {
-  const exceeds = ({ states, work }: Size): boolean => states >= most.states || work >= most.work;
-  return sizes.some((size) => !size.hasEnded && exceeds(size) && isSubspace(size, space));
-}
-
-/** How far the first plain search of a scenario has got, whatever its claims were. */
-export function findPlainSize({ sizes }: Facts, scenario: Scenario): Size | undefined {
-  return sizes.find((size) => size.way === "breadth" && areAlike(size.scenario, scenario));
-}
-
-/** Whether a plain search of a part of a scenario has reached this many states, whatever its claims were. */
-export function hasMoreStates({ sizes }: Facts, scenario: Scenario, most: number): boolean {
-  return sizes.some((size) => size.way === "breadth" && size.states >= most && isPartOf(size.scenario, scenario));
-}
-
 /** What grows; `null` if walks have seen nothing grow, and `undefined` if none were taken. */
-export function recallGrowth({ growths }: Facts, space: Space): Growth | null | undefined {
-  const applies = (fact: GrowthFact): boolean => {
-    if (fact.growth === null) return isSubspace(space, fact) && areAlike(fact.scenario, space.scenario);
-    return isSubspace(fact.growth.of === "history" ? fact : { ...fact, histories: [] }, space);
+export function recallGrowth({ growths }: Facts, asked: Omit<GrowthFact, "growth">): Growth | null | undefined {
+  const includes = (all: readonly string[], some: readonly string[]): boolean => some.every((one) => all.includes(one));
+  const applies = ({ scenario, isBrief, relativeEpochs, histories, growth }: GrowthFact): boolean => {
+    if (isBrief !== asked.isBrief || relativeEpochs !== asked.relativeEpochs) return false;
+    if (growth === null) return areAlike(scenario, asked.scenario) && includes(histories, asked.histories);
+    // What grows also does with more faults.
+    return isPartOf(scenario, asked.scenario) && (growth.of !== "history" || includes(asked.histories, histories));
   };
   return growths.find(applies)?.growth;
 }

@@ -40,7 +40,7 @@ test.for<[string, Model, object | undefined]>([
   ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), undefined],
   ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), undefined],
 ])("what grows in %s", { tags: ["long", "gate"] }, ([, model, growth]) => {
-  const found = finish(findGrowingRun(model, { ...calmScenario, nodes: 1 }, {}))?.growth;
+  const found = finish(findGrowingRun(model, { ...calmScenario, nodes: 1 }, {}));
   expect(found).toEqual(growth && expect.objectContaining(growth));
 });
 

@@ -9,31 +9,23 @@ import { RelativeEpochs } from "../reduction/epochs/relative.ts";
 import { findForeign } from "../semantics/foreign.ts";
 import { measuresOf, nameBound } from "../semantics/measures.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import type { StepAction, Trace } from "../semantics/trace-types.ts";
+import type { StepAction } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
 import { selectedClaims } from "../state-space/claims.ts";
 import type { Growth } from "../state-space/growth.ts";
+import type { Progress } from "../state-space/limits.ts";
 import { openStateSpace } from "../state-space/open.ts";
-import type { TakenAction } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
-import { traceOfActions } from "../trace/trace.ts";
 import { InputError } from "../util/errors.ts";
 import { type Choose, choosingBy } from "../util/random.ts";
+import { type Facts, recallGrowth } from "./facts.ts";
 import { findRisingEpoch, risesOfAField } from "./rising-epoch.ts";
-
-/** What grows, and the beginning of a run in which it does. */
-export interface GrowingRun {
-  readonly growth: Growth;
-  /** Set if each rise takes many steps, so that even a deep search has seen few elections. */
-  readonly isSlow?: true;
-  trace?(): Trace;
-}
 
 /** How often a field must rise if it is only to be bounded. A bound on a counter that has an end gives no wrong verdict. */
 const risesForABound = 40;
 
 /** The options of the search that may have no end. */
-interface GrowthOptions extends ExploreOptions {
+export interface GrowthOptions extends ExploreOptions {
   /** Whether the result only chooses a bound, so that far shorter walks are enough. */
   readonly isBrief?: boolean;
 }
@@ -46,9 +38,6 @@ const greatestLength = 100_000;
 
 /** A walk ends after this many steps without a new maximum, for each process. */
 const stepsInVain = 100;
-
-/** A trace ends after this many steps, or at an inbox of this length: taking it again must be quick. */
-const [mostSteps, mostWaiting] = [600, 24];
 
 /** How a walk is aimed. Elections fail again and again if all timers are equally long and run out before messages arrive. */
 interface Habit {
@@ -72,14 +61,14 @@ const restless: Habit = { haste: "now and then", hasEqualTimers: false, hasFault
 const stepsAtOnce = 500;
 
 /**
- * A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time,
+ * A field of the state or an inbox that keeps growing in some run; `null` if a few walks find none. The same each time,
  * unless it is interrupted. Yields now and then.
  */
 export function* findGrowingRun(
   model: Model,
   scenario: Scenario,
   options: GrowthOptions,
-): Generator<void, GrowingRun | null> {
+): Generator<void, Growth | null> {
   if (scenario.bounds["depth"] !== undefined) return null;
   if (options.relativeEpochs === true) return yield* walkWith(() => [], model, scenario, options);
   // The walks evaluate no claim, but its history variable may be what grows.
@@ -92,12 +81,32 @@ export function* findGrowingRun(
   return walked ?? (yield* findRisingEpoch(model, scenario, options));
 }
 
+/** What {@link findGrowingRun} sees grow, unless earlier walks have answered that. Yields progress. */
+export function* recallOrFindGrowth(
+  model: Model,
+  scenario: Scenario,
+  options: GrowthOptions,
+  facts: Facts,
+): Generator<Progress, Growth | null> {
+  const { isBrief = false, relativeEpochs = false, signal } = options;
+  const histories = selectedClaims(model, undefined).flatMap(({ history }) => history?.name ?? []);
+  const asked = { scenario, isBrief, relativeEpochs, histories };
+  const known = recallGrowth(facts, asked);
+  if (known !== undefined) return known;
+  const walks = findGrowingRun(model, scenario, options);
+  let next = walks.next();
+  for (; next.done !== true; next = walks.next()) yield { states: 0, transitions: 0, depth: 0, frontier: 0 };
+  const growth = next.value;
+  if (signal?.aborted !== true) facts.growths.push({ ...asked, growth });
+  return growth;
+}
+
 function* walkWith(
   selectHistories: () => readonly Claim[],
   model: Model,
   scenario: Scenario,
   options: GrowthOptions,
-): Generator<void, GrowingRun | null> {
+): Generator<void, Growth | null> {
   try {
     const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
     const isRestless = options.isBrief === true && scenario.timing === "asynchronous";
@@ -129,15 +138,14 @@ function* walk(
   habit: Habit,
   choose: Choose,
   { relativeEpochs = false, isBrief = false, signal }: GrowthOptions,
-): Generator<void, GrowingRun | null> {
+): Generator<void, Growth | null> {
   const { cells, protocol, size, scenario } = space;
   const longestInbox = (state: Int32Array): number =>
     Math.max(...cells.tables.map(({ inFlight }, i) => inFlight[state[i]!]!));
   const walker = new RandomWalker(space, aim(habit, choose, longestInbox));
   const relative = relativeEpochs ? new RelativeEpochs(space, space.epochs!) : null;
   const draw: Choose = habit.hasEqualTimers ? () => 0 : choose;
-  const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
-  const trace = (): Trace => traceOfActions(space, states, actions);
+  let state = walker.begin(draw);
   // A program that cannot set its state repeats the whole run for each step.
   const usualRises = findForeign(model.protocol)?.setsState === false ? risesOfAField / 10 : risesOfAField;
   // This network keeps every message. So its inboxes grow with any field that is sent, and the field is the better bound.
@@ -148,7 +156,6 @@ function* walk(
   const histories = space.evaluator.historyValues.values;
   let [messagesSeen, historiesSeen] = [0, 0];
   const seen = new Set<number>();
-  let state = states[0]!;
   let first: unknown;
   for (let inVain = 0, longest = 0, steps = 1; inVain < stepsInVain * size; inVain++, steps++) {
     if (steps % stepsAtOnce === 0) yield;
@@ -157,12 +164,9 @@ function* walk(
     if (step === null || step === "quiet") return null;
     state = step.state;
     relative?.normalise(state);
-    if (actions.length < mostSteps && longest < mostWaiting)
-      [states[states.length], actions[actions.length]] = [state, step];
     if (longestInbox(state) > longest) [longest, inVain] = [longestInbox(state), 0];
-    const shown = relative === null ? { trace } : {};
     if (longest > lengthOfAnInbox * size && scenario.bounds["inflight"] === undefined) {
-      return { growth: { field: null, most: longest, step: null, bound: "inflight" }, ...shown };
+      return { field: null, most: longest, step: null, bound: "inflight" };
     }
     const { status, local } =
       step.by === undefined ? { status: "gone", local: -1 } : cells.core(step.by.position, state[step.by.position]!);
@@ -178,7 +182,7 @@ function* walk(
         measure(values[0]) - measure(first) > rises / 10;
       const unset = Object.entries(model.bounds ?? {}).filter(([name]) => !(name in scenario.bounds));
       const bound = unset.find(hasRisen)?.[0] ?? null;
-      return { growth: { ...ofStates.grown, step: action(), bound }, ...shown };
+      return { ...ofStates.grown, step: action(), bound };
     }
     // A walk with relative epochs lowers them, and so makes values that no run has.
     if (relative !== null) continue;
@@ -188,7 +192,7 @@ function* walk(
     for (const of of ["state", "message", "history"] as const) {
       if (loose[of].add(others[of], true)) inVain = 0;
       const { grown } = loose[of];
-      if (grown !== null) return { growth: { ...grown, of, step: action(), bound: "depth" }, ...shown };
+      if (grown !== null) return { ...grown, of, step: action(), bound: "depth" };
     }
   }
   return null;

@@ -1,276 +1,195 @@
-/** One question to the planner, and what its searches have found so far. */
-
-import { type Claim, isLiveness } from "../../../spec/claim.ts";
+/** What all steps of one decision share: its input, its questions, and the findings so far. */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import { exploreKeys } from "../explore/input.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
 import type { ExploreOptions } from "../explore/options.ts";
-import type { Exploration, Verdict } from "../explore/result.ts";
-import { isMarked } from "../reduction/epochs/allowed.ts";
+import type { Exploration } from "../explore/result.ts";
+import { isMarked, refuteEpochs } from "../reduction/epochs/allowed.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
+import { selectedClaims } from "../state-space/claims.ts";
+import type { Growth } from "../state-space/growth.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { Attempt, withOnly } from "./attempt.ts";
-import {
-  type ChoiceOptions,
-  type DecideOptions,
-  hasLowLimit,
-  usualPatience,
-  usualStatesOfACell,
-} from "./choice-options.ts";
-import type { Decision } from "./decision.ts";
-import { createFacts, type Facts, hasMoreStates } from "./facts.ts";
-import { type OpenFault, openFault } from "./harder.ts";
-import { isFinished } from "./judge.ts";
+import type { InputError } from "../util/errors.ts";
+import { type Budget, chooseBudget } from "./budget.ts";
+import { EpochGraphs } from "./epoch-graphs.ts";
+import { createFacts, type Facts } from "./facts.ts";
+import { Findings, type Scope } from "./findings.ts";
+import { type GrowthOptions, recallOrFindGrowth } from "./growing-run.ts";
+import { type DecideOptions, namesSearch, share } from "./options.ts";
+import { listRungs, type Rung } from "./questions.ts";
 import { Refusals } from "./refusals.ts";
+import { fitBounds } from "./refute.ts";
+import { type Share, searchWithin, withOnly } from "./search.ts";
 
-type Bounds = Scenario["bounds"];
-
-/** What the searches of a stage may conclude: only what a run shows, also that a claim holds within bounds, or anything. */
-export type Conclusion = "runs" | "bounds" | "anything";
-
-/** Runs the searches of the plan for another question, and of its guards only that of `testsBounds`. Yields progress. */
-export type Ask = (
-  model: Model,
-  scenario: Scenario,
-  options: DecideOptions,
-  choice: ChoiceOptions,
-) => Generator<Progress, Decision>;
-
-/** One step of the plan. */
-export interface Stage {
-  applies(inquiry: Inquiry): boolean;
-  run(inquiry: Inquiry): Iterable<Progress>;
-  /** Whether it gets another turn if the plan lists it again. By default it has only one. */
-  comesAgain?(inquiry: Inquiry): boolean;
-}
-
-/** The widest bounds of the checker's choice within which a search has ended, and what holds within them. */
-interface Coverage {
-  readonly bounds: Bounds;
-  readonly states: number;
-  readonly holding: readonly Verdict[];
-}
-
-/** The state that the stages of one decision share. */
-export class Inquiry {
-  /** It is replaced if a test refutes its declaration of epochs. */
-  model: Model;
-  readonly scenario: Scenario;
-  readonly asked: DecideOptions;
-  /** The options of the first search. */
-  readonly options: ExploreOptions;
-  readonly choice: ChoiceOptions & { readonly facts: Facts };
+/** The claims that are open on a rung. */
+export interface Question {
+  readonly rung: Rung;
   readonly claims: readonly Claim[];
-  readonly ask: Ask;
-  /** The search for all claims, which other searches interrupt. */
-  readonly first: Attempt;
-  /** The results of the other searches. */
-  readonly found: Exploration[] = [];
+}
+
+/** A step of the plan. It adds to the findings, and yields progress. */
+export type Step = (inquiry: Inquiry, question: Question) => Iterable<Progress>;
+
+export class Inquiry {
+  readonly options: DecideOptions;
+  /** With their witnesses. */
+  readonly claims: readonly Claim[];
+  readonly rungs: readonly [Rung, ...Rung[]];
+  readonly budget: Budget;
+  readonly graphs: EpochGraphs;
+  readonly facts: Facts;
+  readonly findings: Findings = new Findings();
   readonly refusals: Refusals = new Refusals();
-  /** The names of the claims that the graph in all epochs has decided. */
-  readonly decidedInAllEpochs: Set<string> = new Set();
-  /** Set once the searches are over. Guards then change it. */
-  decision: Decision | null = null;
-  mayConclude: Conclusion = "anything";
-  /** The work that is left for shortcuts. */
-  patience: number;
-  isFirstGivenUp = false;
-  /** Set once a graph with merged gaps has shown that epochs drift apart. This only ends searches, and decides no claim. */
-  drifts = false;
-  /** Set once such a graph has all its states. */
-  hasWholeGraph = false;
-  /** The bounds of the next search within bounds, beside those of the scenario. */
-  nextBounds: Bounds = {};
-  coverage: Coverage | null = null;
-  /** Whether a leader can be replaced within the bounds of the coverage. Only then does it give verdicts. */
-  isCoverageEnough = false;
+  #model: Model;
+  #hasFalseEpochs = false;
 
-  constructor(model: Model, scenario: Scenario, asked: DecideOptions, ask: Ask) {
-    this.model = model;
-    this.scenario = scenario;
-    this.asked = asked;
-    // The searches would report an unknown option again, as one of `explore`.
-    const { testsBounds: _, triesRequests: __, triesLongPause: ___, choice = {}, ...rest } = asked;
-    this.options = Object.fromEntries(Object.entries(rest).filter(([key]) => exploreKeys.includes(key)));
-    this.choice = { ...choice, facts: choice.facts ?? createFacts() };
-    this.claims = selectedClaims(model, asked.claims);
-    this.ask = ask;
-    this.first = new Attempt(model, scenario, this.options, this.choice);
-    this.patience = choice.patience ?? (asked.maxStates === undefined ? usualPatience : Number.POSITIVE_INFINITY);
+  /** @param model - one that was checked */
+  constructor(model: Model, scenario: Scenario, options: DecideOptions) {
+    this.#model = model;
+    this.options = options;
+    this.claims = selectedClaims(model, options.claims);
+    this.rungs = listRungs(model, scenario, options);
+    this.budget = { ...chooseBudget(options.effort ?? "check", options), ...options.budget };
+    this.graphs = options.graphs ?? new EpochGraphs();
+    this.facts = options.facts ?? createFacts();
   }
 
-  /** A further search for some claims. It runs only when it is asked to. */
-  begin(claims: readonly Claim[], way: ExploreOptions, bounds: Bounds = {}): Attempt {
-    // The counts of a search within further bounds are reported only if these have cut nothing.
-    const countsAll = Object.keys(bounds).length === 0;
-    return new Attempt(this.#select(claims), this.narrow(bounds), { ...this.shared, ...way, countsAll }, this.choice);
+  get model(): Model {
+    return this.#model;
   }
 
-  /**
-   * Keeps as much of a result as the running stage may conclude.
-   *
-   * @param bounds - those that the search had beside the bounds of the scenario
-   */
-  keep(result: Exploration, bounds: Bounds = {}): void {
-    const { scenario, mayConclude } = this;
-    const isNarrow = Object.keys(bounds).length > 0;
-    const isWhole = mayConclude !== "runs" && (result.exhaustive || !isNarrow);
-    const source: Partial<Verdict> = isNarrow || mayConclude === "bounds" ? { decidedBy: "bounded" } : {};
-    const verdicts = result.verdicts.map((one) => ({ ...one, ...source, ...(isNarrow && !isWhole && { bounds }) }));
-    if (isWhole) {
-      this.found.push({ ...result, scenario, verdicts });
-      return;
-    }
-    const stopped = result.stopped === "violated" ? "violated" : "states";
-    this.found.push({ ...result, scenario, verdicts: verdicts.filter(isReached), stopped, exhaustive: false });
-    if (mayConclude === "runs" || result.stopped !== null) return;
-    // Bounds cannot show that something holds in all infinite runs.
-    const holding = verdicts.filter(({ verdict, liveness }) => verdict === "holds within bounds" && !liveness);
-    this.coverage = { bounds, states: result.states, holding };
+  /** Whether a test has shown that the model's declaration of epochs is false. */
+  get hasFalseEpochs(): boolean {
+    return this.#hasFalseEpochs;
   }
 
-  /** The scenario with further bounds. */
-  narrow(bounds: Bounds): Scenario {
-    return { ...this.scenario, bounds: { ...this.scenario.bounds, ...bounds } };
+  get given(): Rung {
+    return this.rungs[0];
   }
 
-  /** The options that every further search has. */
-  get shared(): ExploreOptions {
-    const { crew: _, claims: __, ...shared } = this.options;
-    return shared;
+  get parameters(): unknown {
+    return this.options.parameters ?? this.#model.parameters ?? null;
   }
 
-  /** The claims of which further searches may learn more. */
-  get open(): readonly Claim[] {
-    return this.claims.filter(({ name }) => this.#listVerdicts(name).length === 0);
+  /** Whether the scenario has bounds that a search may leave. Those of a user keep their meaning. */
+  get hasDefaultBounds(): boolean {
+    return this.options.testsBounds === true && Object.keys(this.given.scenario.bounds).length > 0;
   }
 
-  /** The open claims about states and steps. */
-  get finite(): readonly Claim[] {
-    return this.open.filter((claim) => !isLiveness(claim));
+  /** The scope of a search in the scenario of a rung. */
+  get scope(): Scope {
+    return this.hasDefaultBounds ? "untested" : "given";
   }
 
-  /** The open claims about infinite runs. */
-  get infinite(): readonly Claim[] {
-    return this.open.filter(isLiveness);
+  /** Whether an option names the search, or the number of all states is wanted. */
+  get isOneSearch(): boolean {
+    return namesSearch(this.options) || this.options.toTheEnd === true || this.claims.length === 0;
   }
 
-  /** What is known now. Until the searches are over, an open claim has no verdict. */
-  get verdictsSoFar(): readonly Verdict[] {
-    if (this.decision !== null) return this.decision.verdicts;
-    const found = [this.first.result, ...this.found].flatMap((search) => search?.verdicts ?? []);
-    const earned = (this.isCoverageEnough && this.coverage?.holding) || [];
-    const known = [...found, ...earned].filter(({ verdict }) => verdict !== "undecided");
-    return this.claims.flatMap(({ name }) => known.find(({ claim }) => claim === name) ?? []);
-  }
-
-  isSeen(witness: string): boolean {
-    return this.#listVerdicts(witness).includes("holds");
-  }
-
-  /** Whether the number of all states is wanted, and not only the verdicts. */
-  get isCounting(): boolean {
-    return this.options.toTheEnd === true || this.claims.length === 0;
-  }
-
-  get hasLowLimit(): boolean {
-    return hasLowLimit(this.options, this.choice);
-  }
-
-  /** Whether the first search may still end with all states. */
-  get isFirstAlive(): boolean {
-    return !this.isFirstOver && this.first.growing === null && !this.isFirstOutdone;
-  }
-
-  /** Whether the first search is known to reach its low limit. */
-  get isFirstTooLarge(): boolean {
-    return this.hasLowLimit && hasMoreStates(this.choice.facts, this.scenario, this.options.maxStates!);
-  }
-
-  get isFirstOver(): boolean {
-    return this.first.result !== null || this.isFirstGivenUp;
-  }
-
-  /**
-   * Whether a search with relative epochs has reached the low limit for all open claims. The first search has more
-   * states, so it would reach that limit, too, and see less.
-   */
-  get isFirstOutdone(): boolean {
-    const { open } = this;
-    const isFurther = (search: Exploration): boolean =>
-      search.relativeEpochs &&
-      search.strategy === "breadth" &&
-      this.isAtGivenLimit(search) &&
-      open.every(({ name }) => search.verdicts.some(({ claim }) => claim === name));
-    return this.hasLowLimit && open.length > 0 && this.found.some(isFurther);
-  }
-
-  isAtGivenLimit({ stopped }: Exploration): boolean {
-    if (stopped !== "states" && stopped !== "cells") return false;
-    return this.options[stopped === "states" ? "maxStates" : "maxCells"] !== undefined;
-  }
-
-  /** Whether a limit of the caller has ended all searches. */
-  isAtOwnLimit(decision: Decision): boolean {
-    return !isFinished(decision) && this.options.maxStates !== undefined && this.choice.goesOnAtLimit !== true;
-  }
-
-  /** The limit of a search in another scenario: that of a cell of the matrix, in every command. */
-  get statesOfAFurtherSearch(): number {
-    const { maxStates = usualStatesOfACell } = this.options;
-    return this.choice.goesOnAtLimit === true ? maxStates : Math.min(maxStates, usualStatesOfACell);
-  }
-
-  /** The fault whose other lengths are tried. */
-  get fault(): OpenFault | undefined {
-    const { missedTicks } = this.scenario;
-    const { fault, triesLongPause } = this.asked;
-    return triesLongPause === true && missedTicks > 0 ? openFault("missedTicks", missedTicks) : fault;
+  /** Whether this is a question of a table. */
+  get isOneOfMany(): boolean {
+    return (this.options.effort ?? "check") !== "check";
   }
 
   get isInterrupted(): boolean {
     return this.options.signal?.aborted === true;
   }
 
-  get hasWorstAnswer(): boolean {
-    const { worst } = this.asked;
-    if (worst === undefined) return false;
-    const merged = this.decision?.verdicts.find(({ claim }) => claim === worst)?.verdict;
-    return merged === "violated" || this.#listVerdicts(worst).includes("violated");
+  /** Whether a violation has made all further searches needless. */
+  get hasFailed(): boolean {
+    const { endAtViolation, worst } = this.options;
+    const isFinal = ({ name, kind }: Claim): boolean =>
+      kind !== "sometimes" &&
+      this.findings.list(name, "run").some(({ verdict }) => name === worst || (endAtViolation && verdict.claimed));
+    return this.claims.some(isFinal);
   }
 
-  /** Whether no search is needed any more. */
   get isOver(): boolean {
-    const isStopped = this.found.some(({ stopped }) => stopped === "violated");
-    return this.isInterrupted || isStopped || this.hasWorstAnswer || (!this.isCounting && this.open.length === 0);
+    return this.isInterrupted || this.hasFailed;
   }
 
-  /**
-   * The model with only these claims. A witness that was seen is left out, since it may read what the search refuses.
-   * But a claim holds within bounds only if its witness is reached within them.
-   */
-  #select(some: readonly Claim[]): Model {
-    const keepsWitnesses = this.mayConclude === "bounds" && (this.choice.statesUntilFailover ?? 0) > 0;
-    const claims = some.map((claim) => {
-      const { witness, ...rest } = { ...claim, relativeEpochs: isMarked(claim, this.claims) };
-      return witness === undefined || (!keepsWitnesses && this.isSeen(witness.name)) ? rest : { ...rest, witness };
+  /** The runs that a verdict on a rung should cover: its scenario, without default bounds. */
+  reach({ scenario }: Rung): Scenario {
+    return this.hasDefaultBounds ? { ...scenario, bounds: {} } : scenario;
+  }
+
+  listOpen(rung: Rung, some: readonly Claim[] = this.claims): readonly Claim[] {
+    const addsRequests = rung.scenario.requests > this.given.scenario.requests;
+    const asked = some.filter(({ withoutRequests }) => !(addsRequests && withoutRequests === true));
+    return this.isOver ? [] : asked.filter((claim) => this.findings.isOpen(claim, rung));
+  }
+
+  /** The open claims about which even the scenario of the rung, with its bounds, has not said anything. */
+  listUnanswered(rung: Rung, some: readonly Claim[] = this.claims): readonly Claim[] {
+    return this.listOpen(rung, some).filter(({ name }) => this.findings.findAnswer(name, rung) === undefined);
+  }
+
+  /** Searches for some claims, and adds the result to the findings. Yields progress. */
+  *search(question: Question, way: ExploreOptions, where: Place & Share = {}): Generator<Progress, Exploration> {
+    const search = yield* this.explore(question, way, where);
+    this.findings.add({ rung: question.rung, search, scope: where.scope ?? this.scope, bounds: where.bounds });
+    return search;
+  }
+
+  /** Does the same, and adds nothing. */
+  *explore(
+    { rung, claims }: Question,
+    way: ExploreOptions,
+    { scenario = rung.scenario, scope = this.scope, bounds: _, ...limits }: Place & Share = {},
+  ): Generator<Progress, Exploration> {
+    // Within other bounds than the caller's, a claim is tested only if its witness is reached within them.
+    const needsWitnesses = scope !== "given" && Object.keys(scenario.bounds).length > 0;
+    const asked = claims.map((claim) => {
+      const { witness } = claim;
+      // A witness that is settled is left out, since it may read what the search refuses.
+      const isKept = witness !== undefined && (needsWitnesses || this.findings.isOpen(witness, rung));
+      return copyWith(claim, { relativeEpochs: isMarked(claim, this.claims), witness: isKept ? witness : undefined });
     });
-    return withOnly(this.model, claims);
+    const options = { ...share(this.options), ...(rung !== this.given && { staysAfter: false }), ...way };
+    const { lastResort } = this.options;
+    const search = yield* searchWithin(withOnly(this.model, asked), scenario, options, { lastResort, ...limits });
+    return this.refusals.dropWithheld(search);
   }
 
-  /** The verdicts on a claim that no further search can change. */
-  #listVerdicts(name: string): readonly VerdictName[] {
-    const { result, progress } = this.first;
-    if (progress.violations?.some(({ claim }) => claim === name)) return ["violated"];
-    return [...this.found, ...(result === null ? [] : [result])].flatMap(({ verdicts, stopped }) =>
-      verdicts.flatMap(({ claim, verdict }) =>
-        claim === name && (verdict !== "undecided" || !stopped) ? verdict : [],
-      ),
-    );
+  /** Adds the counterexamples of a search without the default bounds. Each gets the narrowest bounds that have it. */
+  addRuns(search: Exploration): void {
+    for (const verdict of search.verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict === "violated"))
+      this.findings.add({
+        rung: this.given,
+        search: this.fitBounds({ ...search, verdicts: [verdict] }),
+        scope: "narrow",
+      });
+  }
+
+  /** A search with one run, within the default bounds if that has room in them. No bound has a loop in which epochs rise. */
+  fitBounds(search: Exploration): Exploration {
+    const { trace } = search.verdicts[0]!;
+    if (!this.hasDefaultBounds || trace === undefined || (trace.epochsRise ?? trace.saturation) !== undefined)
+      return search;
+    return fitBounds(this.model, { ...search, scenario: { ...search.scenario, bounds: this.given.scenario.bounds } });
+  }
+
+  /** What walks see grow without end in a scenario. Yields progress. */
+  findGrowth(
+    scenario: Scenario,
+    claims: readonly Claim[],
+    way: Pick<GrowthOptions, "isBrief" | "relativeEpochs">,
+  ): Generator<Progress, Growth | null> {
+    return recallOrFindGrowth(withOnly(this.model, claims), scenario, { ...share(this.options), ...way }, this.facts);
+  }
+
+  /** Takes note that the declaration of epochs is false. No search uses it again, and none that has used it counts. */
+  refuteEpochs(error: InputError): void {
+    this.#hasFalseEpochs = true;
+    this.#model = refuteEpochs(this.#model, error);
+    this.findings.retract(({ relativeEpochs }) => relativeEpochs);
   }
 }
 
-/** Whether a verdict rests on a run, which no bound can take back. */
-function isReached({ kind, verdict }: Verdict): boolean {
-  return verdict === (kind === "sometimes" ? "holds" : "violated");
+/** Where a search runs: by default in the scenario of its rung. */
+interface Place {
+  readonly scenario?: Scenario;
+  readonly scope?: Scope;
+  /** Those of its bounds that the checker has chosen. */
+  readonly bounds?: Scenario["bounds"];
 }

@@ -7,7 +7,6 @@ import { checkModel } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { EpochGraphs, type GraphQuestion } from "./epoch-graphs.ts";
-import { createFacts } from "./facts.ts";
 
 /**
  * Gives each claim of a model the verdict "holds" or "undecided". Yields progress.
@@ -22,7 +21,7 @@ export function* exploringInOneGraph(
   const model = checkModel(given, "explore");
   const question = { model, scenario, claims: model.claims, options };
   const graphs = new EpochGraphs();
-  yield* graphs.build(question, { states: mostGraphStates, work: Number.POSITIVE_INFINITY }, createFacts());
+  yield* graphs.build(question, { states: mostGraphStates, work: Number.POSITIVE_INFINITY });
   const found = graphs.read(question)?.search;
   if (found?.verdicts.length === model.claims.length) return found;
 

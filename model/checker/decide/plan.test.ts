@@ -9,26 +9,30 @@ import { send } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import raftElection from "../../catalogue/known/raft-election.ts";
-import { finish } from "../explore/explore.ts";
-import { calmScenario, type Exploration, type ExploreOptions, explore, type Scenario } from "../index.ts";
+import {
+  calmScenario,
+  decide,
+  deciding,
+  type Exploration,
+  type ExploreOptions,
+  explore,
+  type Scenario,
+} from "../index.ts";
+import { withoutBreadth, withoutHunt } from "../test/decide/quick.ts";
 import { expectWalk } from "../test/support/expect-walk.ts";
-import type { ChoiceOptions } from "./choice-options.ts";
-import { choosing } from "./plan.ts";
+import type { Budget } from "./budget.ts";
 
 const four: Scenario = { ...calmScenario, nodes: 4 };
 const anytime: Scenario = { ...calmScenario, timing: "asynchronous", network: "set" };
 const alone = { claims: [atMostOneLeads().name] };
 
-/** On this clock no time passes, so no search is too slow. */
-const atOnce: ChoiceOptions = { now: () => 0, from: 20 };
-
 function choose<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
   options: ExploreOptions = {},
-  choice = atOnce,
+  budget: Partial<Budget> = withoutBreadth,
 ): Exploration {
-  return finish(choosing(model as unknown as Model, scenario, options, choice));
+  return decide(model, scenario, { ...options, triesRequests: false, findsDeadEnd: false, budget });
 }
 
 function listVerdicts({ verdicts }: Exploration): unknown {
@@ -37,14 +41,14 @@ function listVerdicts({ verdicts }: Exploration): unknown {
 
 describe("the result is that of a plain search", () => {
   test("if there are few states", () => {
-    expect(choose(bullyModel, four, {}, { now: () => 0 })).toEqual(explore(bullyModel, four));
+    expect(choose(bullyModel, four, {}, {})).toEqual(explore(bullyModel, four));
   });
 
   test.for<ExploreOptions>([{ reduction: true }, { strategy: "depth" }, { profile: true }, { maxStates: 10 }])(
     "with %j",
     (options) => {
       const all = { ...alone, ...options };
-      expect(choose(bullyModel, four, all)).toEqual(explore(bullyModel, four, all));
+      expect(choose(bullyModel, four, all, {})).toEqual(explore(bullyModel, four, all));
     },
   );
 
@@ -56,11 +60,14 @@ describe("the result is that of a plain search", () => {
 
   test("if it is wanted how soon a leader stays, and the graph has room", { tags: "long" }, () => {
     const model = { ...bullyModel, claims: [atMostOneLeads(), oneLeadsForGood()] } as unknown as Model;
-    expect(choose(model, four, { staysAfter: true })).toEqual(explore(model, four, { staysAfter: true }));
+    const found = choose(model, four, { staysAfter: true }, { ...withoutHunt, first: 1 });
+    expect(found).toEqual(explore(model, four, { staysAfter: true }));
   });
 
   test("if the other searches have no time", () => {
-    expect(choose(bullyModel, four, alone, { ...atOnce, patience: 0 })).toEqual(explore(bullyModel, four, alone));
+    expect(choose(bullyModel, four, alone, { ...withoutBreadth, patience: 0 })).toEqual(
+      explore(bullyModel, four, alone),
+    );
   });
 });
 
@@ -74,10 +81,9 @@ test.for<Partial<Scenario>>([{}, { crashes: 1 }, { losses: 1 }, { crashes: 1, bo
   },
 );
 
-test("walks find two leaders among five processes, and the trace is a run", { tags: "long" }, () => {
+test("the hunt finds two leaders among five processes, and the trace is a run", { tags: "long" }, () => {
   const scenario = { ...calmScenario, nodes: 5, partitions: 1, bounds: { term: 2 } };
-  let time = 0;
-  const { stopped, verdicts } = choose(raftModel, scenario, alone, { now: () => (time += 200), from: 20 });
+  const { stopped, verdicts } = choose(raftModel, scenario, alone, {});
   expect([stopped, verdicts[0]]).toMatchObject(["decided", { verdict: "violated", decidedBy: "walks" }]);
   expectWalk(raftModel as unknown as Model, scenario, verdicts[0]!.trace!);
 });
@@ -90,7 +96,7 @@ test("diagrams decide in rounds, with the counts of a plain search", () => {
 });
 
 test("diagrams come early where the first levels widen fast", { tags: "long" }, () => {
-  const run = choosing(raftElection as unknown as Model, { ...anytime, bounds: { term: 2 } }, {}, { now: () => 0 });
+  const run = deciding(raftElection, { ...anytime, bounds: { term: 2 } }, { budget: withoutHunt });
   let [next, most] = [run.next(), 0];
   for (; next.done !== true; next = run.next()) if (next.value.transitions > 0) most = next.value.states;
   expect(next.value).toMatchObject({ strategy: "diagrams", states: 2_255_243, depth: 24 });
@@ -102,7 +108,7 @@ test.for([
   [{ crashes: 1, restarts: 1 }, 2],
 ] as const)("diagrams decide in all epochs whether Raft recovers from %j", { tags: "long" }, ([faults, saturation]) => {
   const model = { ...raftModel, claims: [oneLeadsForGood()] } as unknown as Model;
-  const found = choose(model, { ...calmScenario, ...faults });
+  const found = choose(model, { ...calmScenario, ...faults }, {}, { ...withoutBreadth, graph: 1, further: 1 });
   expect([found.relativeEpochs, found.saturation, found.exhaustive]).toEqual([true, saturation, true]);
   expect(found.verdicts).toMatchObject([{ verdict: "holds", decidedBy: "rounds", liveness: { almostSurely: true } }]);
 });
@@ -130,7 +136,7 @@ describe("if epochs rise without a tick, so that no round ends,", () => {
   const scenario = { ...calmScenario, nodes: 2 };
 
   test("a small graph decides before diagrams begin", { tags: "long" }, () => {
-    const { verdicts } = choose(model, scenario, {}, {});
+    const { verdicts } = choose(model, scenario, {}, withoutHunt);
     expect(verdicts).toMatchObject([{ verdict: "violated", decidedBy: "representatives" }]);
   });
 
@@ -163,26 +169,10 @@ test("to the end, diagrams by levels count billions of states", { tags: "long" }
   expect(found.rounds).toBeUndefined();
 });
 
-test("a search that is slower than the first is given up", { tags: "long" }, () => {
-  let time = 0;
-  let pace = 0;
-  const run = choosing(bullyModel as unknown as Model, { ...four, crashes: 1 }, alone, {
-    now: () => (time += pace),
-    from: 20,
-  });
-  let next = run.next();
-  for (; next.done !== true; next = run.next()) if (next.value.states >= 20) pace = 10_000;
-  expect(next.value).toMatchObject({ strategy: "breadth", exhaustive: true });
-});
-
 test("an interruption reports the search that has seen most, and nothing holds", { tags: "long" }, () => {
   const signal = { aborted: false };
-  const run = choosing(
-    raftModel as unknown as Model,
-    { ...calmScenario, nodes: 5, bounds: { term: 2 } },
-    { ...alone, signal },
-    atOnce,
-  );
+  const scenario = { ...calmScenario, nodes: 5, bounds: { term: 2 } };
+  const run = deciding(raftModel, scenario, { ...alone, signal, budget: withoutBreadth });
   let next = run.next();
   for (; next.done !== true; next = run.next()) signal.aborted ||= next.value.states > 100_000;
   expect(next.value).toMatchObject({ strategy: "diagrams", stopped: "interrupted", exhaustive: false });

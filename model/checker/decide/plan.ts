@@ -1,137 +1,78 @@
 /**
- * The order of all searches, for callers that name none.
- *
- * Only the recorded matrix has a fixed plan of its own, since its counts are pinned.
- *
- * Work is counted from transitions, new cells and operations on diagrams, in about the milliseconds that they take. So
- * the plan is the same on a busy machine. A search also has a limit on states, which protects the memory.
+ * The order of all steps. Each runs once for each rung, with the claims that are still open there, and has a fixed share
+ * of the budget. `questions.ts` lists the rungs, and `conclude.ts` makes a decision of the findings.
  */
-
-import type { Model } from "../../../spec/model.ts";
-import type { Scenario } from "../semantics/scenario.ts";
+import type { Claim } from "../../../spec/claim.ts";
 import type { Progress } from "../state-space/limits.ts";
-import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
-import type { Decision } from "./decision.ts";
-import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
-import { declaredEpochs, earlyGraphInAllEpochs, firstGraphOfTracker, graphInAllEpochs } from "./stages/all-epochs.ts";
-import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
-import { firstLevels, firstLevelsBeforeGraph, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
-import { combination } from "./stages/combine.ts";
-import { beyondBounds, givenBounds, notes } from "./stages/guards.ts";
-import { harderScenarios } from "./stages/harder.ts";
-import { largeGraphs, runsOnDiagrams, smallGraphs } from "./stages/infinite-runs.ts";
-import { fewMessages, firstWalks, knownRuns, lowestBounds, moreWalks } from "./stages/runs.ts";
-import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.ts";
+import type { Inquiry, Step } from "./inquiry.ts";
+import type { Rung } from "./questions.ts";
+import { examineEpochs, extendAllTerms, recallAllTerms, searchAllTerms } from "./steps/all-terms.ts";
+import { glance, searchFirstLevels, searchIfFinite, searchIfGrowing, searchWhole } from "./steps/breadth.ts";
+import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
+import { testDefaultBounds } from "./steps/default-bounds.ts";
+import { searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
+import { huntBriefly, huntLonger } from "./steps/hunt.ts";
+import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
+import { searchAgain, searchAlone } from "./steps/named.ts";
+import { searchRelatively } from "./steps/relative.ts";
 
-/** A stage, and what `Inquiry.keep` lets it conclude. One that `revises` works on the verdicts of all searches. */
-type Step = readonly [name: string, stage: Stage, concludes: Conclusion | "revises"];
+/** A step runs once for the whole decision, on each rung that a pass needs, or on all rungs. */
+type Plan = readonly (readonly [step: Step, where: "once" | "required" | "all"])[];
 
-/** If the model has a tracker or declares its epochs with a saturation, and seems to have no end. It only says yes. */
-const allEpochsInOneGraph = ["one graph for all epochs", earlyGraphInAllEpochs, "anything"] as const;
-
-/** These compete with the first search. One that gives way to it has another turn if that search does not end. */
-const shortcuts: readonly Step[] = [
-  allEpochsInOneGraph,
-  // If there is a liveness claim, and the first search will not end.
-  ["small graphs", smallGraphs, "anything"],
-  // If a liveness claim is open, and diagrams may end.
-  ["infinite runs on diagrams", runsOnDiagrams, "anything"],
-  // Under asynchronous timing, or if the states of many processes are to be counted.
-  ["diagrams by levels", levels, "anything"],
-  // These two apply if a claim about states or steps is open.
-  ["first walks", firstWalks, "runs"],
-  ["known runs", knownRuns, "runs"],
-  // As above, and now also for the claims with a user's own history variable.
-  ["one graph for all epochs", graphInAllEpochs, "anything"],
-  // If a claim about states or steps is open, and the model declares its epochs.
-  ["all epochs", allEpochs, "anything"],
-  // If the limit allows more states than the small graphs had.
-  ["large graphs", largeGraphs, "anything"],
-  // If the first search is over.
-  ["more walks", moreWalks, "runs"],
-  // If there are many processes, and a claim is not promised.
-  ["lowest bounds", lowestBounds, "runs"],
-  // These two apply if nothing grows, and there are many processes or the first search is over.
-  ["diagrams in rounds", rounds, "anything"],
-  ["symmetry", symmetry, "anything"],
+const usualPlan: Plan = [
+  [recallAllTerms, "required"],
+  // 1. A fixed number of states. Small models end here, with shortest counterexamples.
+  [searchFirstLevels, "required"],
+  // 2. Random runs on all rungs.
+  [huntBriefly, "once"],
+  // 3. More states, if short walks see nothing grow.
+  [tryDiagrams, "required"],
+  [searchIfFinite, "required"],
+  // 4. All terms at once.
+  [examineEpochs, "once"],
+  [searchAllTerms, "required"],
+  [searchRelatively, "required"],
+  // 5. More runs and more states, before the searches that can take minutes.
+  [searchIfGrowing, "required"],
+  [huntLonger, "once"],
+  // 6. The whole search.
+  [searchRunsInSets, "required"],
+  [searchWhole, "required"],
+  [searchInRounds, "required"],
+  // 7. Bounds, raised until a leader is replaced.
+  [testDefaultBounds, "required"],
+  [searchRisingBounds, "required"],
+  [searchFar, "once"],
+  [searchLoopsWithinBounds, "once"],
+  // 8. Small searches on the rungs that have had none.
+  [extendAllTerms, "all"],
+  [glance, "all"],
 ];
 
-/** All stages in their order. As soon as no claim is open, the next stage is the combination. */
-const plan: readonly Step[] = [
-  // If an option names a search. The next stage is then the combination.
-  ["named search", namedSearch, "anything"],
-  // If the model has a tracker, and at most three processes.
-  ["first levels", firstLevelsBeforeGraph, "anything"],
-  ["one graph for all epochs", firstGraphOfTracker, "anything"],
-  // Always. Small models go from here to the combination.
-  ["first levels", firstLevels, "anything"],
-  // If the model declares its epochs, and comes from a file.
-  ["declared epochs", declaredEpochs, "revises"],
-  allEpochsInOneGraph,
-  // If the levels widen fast under asynchronous timing, or many processes have no epochs.
-  ["glance at diagrams", glance, "anything"],
-  // Always: the first search goes on, and the stage looks for what grows without end.
-  ["many states", manyStates, "anything"],
-  ...shortcuts,
-  // If the first search has not ended.
-  ["rest of the first search", restOfBreadth, "anything"],
-  ...shortcuts,
-  // If something grows, or a command wants a verdict within bounds.
-  ["rising bounds", risingBounds, "bounds"],
-  // If such a verdict is wanted, and the rising bounds were too narrow.
-  ["bounds for a failover", failoverBounds, "bounds"],
-  // If that search was too large, or had no room for the faults. It first tries the lowest epochs with all messages.
-  ["bounded messages", boundedMessages, "bounds"],
-  // If an expected table has bounds. If it has them for all open claims, the three stages above are skipped.
-  ["recorded bounds", recordedBounds, "bounds"],
-  // If a claim would stay undecided.
-  ["few messages", fewMessages, "runs"],
-  // Always: merges the verdicts.
-  ["combination", combination, "revises"],
-  // If a claim is open, or its verdict rests on default bounds.
-  ["one graph for all epochs", graphInAllEpochs, "revises"],
-  // If a verdict still rests on default bounds, or on those of a matrix.
-  ["beyond the bounds", beyondBounds, "revises"],
-  // If the user has not set the ticks of a fault, or the number of requests.
-  ["harder scenarios", harderScenarios, "revises"],
-  // If a verdict rests on the bounds of the scenario.
-  ["given bounds", givenBounds, "revises"],
-  // Always.
-  ["replays and notes", notes, "revises"],
+/** If an option names a search, or the number of all states is wanted. */
+const planOfOneSearch: Plan = [
+  [searchAlone, "once"],
+  [examineEpochs, "once"],
+  [searchAgain, "required"],
+  [testDefaultBounds, "required"],
+  [glance, "all"],
 ];
 
-/** Runs each stage that applies, and stops before `end`. Yields progress. */
-export function* followPlan(inquiry: Inquiry, end?: Stage): Generator<Progress, Decision> {
-  const done = new Set<Stage>();
-  for (const [, stage, concludes] of plan) {
-    if (stage === end) break;
-    if (concludes !== "revises") {
+/** Takes all steps. Yields progress. */
+export function* followPlan(inquiry: Inquiry): Generator<Progress, void> {
+  const { given, claims, rungs } = inquiry;
+  for (const [step, where] of inquiry.isOneSearch ? planOfOneSearch : usualPlan) {
+    for (const rung of where === "once" ? [given] : rungs.filter(({ isRequired }) => isRequired || where === "all")) {
       // The first search always begins. Until it reads the signal, Ctrl-C ends a step that never returns.
-      if (inquiry.decision !== null || (done.size > 0 && inquiry.isOver)) continue;
-      inquiry.mayConclude = concludes;
+      const isFirst = inquiry.findings.listEvidence(given).length === 0;
+      if (inquiry.isOver && !isFirst) return;
+      const open = isFirst ? claims : inquiry.listOpen(rung).filter((claim) => isDue(inquiry, claim, rung, where));
+      if (open.length > 0 || where === "once") yield* step(inquiry, { rung, claims: open });
     }
-    if (done.has(stage) || !stage.applies(inquiry)) continue;
-    for (const progress of stage.run(inquiry)) yield describeProgress(inquiry, progress);
-    if (stage.comesAgain?.(inquiry) !== true) done.add(stage);
   }
-  return inquiry.decision!;
 }
 
-/** Does the same as `exploring`, and tries other searches if there are many states. Yields progress. */
-export function choosing(
-  model: Model,
-  scenario: Scenario,
-  options: DecideOptions,
-  choice: ChoiceOptions,
-): Generator<Progress, Decision> {
-  return followPlan(new Inquiry(model, scenario, { ...options, choice }, choosing), harderScenarios);
-}
-
-/** Progress has the violations and the growth of the first search. What another one finds is not yet a result. */
-function describeProgress({ first, decision }: Inquiry, progress: Progress): Progress {
-  const { violations: _, endless: __, growth, ...counts } = progress;
-  if (decision !== null) return counts;
-  const { violations } = first.progress;
-  const endless = first.growing?.growth;
-  return { ...counts, ...(growth && { growth }), ...(violations && { violations }), ...(endless && { endless }) };
+/** A rung with more requests has all runs of the one before, so its search is worth its share only after that has ended. */
+function isDue({ findings }: Inquiry, { name }: Claim, { milder }: Rung, where: string): boolean {
+  return milder === undefined || findings.findAnswer(name, milder) !== undefined || where === "all";
 }

@@ -7,8 +7,8 @@ import type { Trace } from "../semantics/trace-types.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { ClaimRefusal, type InputError } from "../util/errors.ts";
-import { isRefusal } from "./attempt.ts";
 import type { Decision } from "./decision.ts";
+import { isRefusal } from "./search.ts";
 
 const missingByCode: Readonly<Record<string, Declaration>> = {
   "epochs-unmarked": "relativeEpochs",
@@ -68,9 +68,9 @@ export class Refusals {
     for (const name of names) if (!this.#obstacles.has(name)) this.#obstacles.set(name, obstacle);
   }
 
-  /** Notes that a claim lacks a declaration. The first one counts: a later shortcut needs it, too. */
+  /** Notes that a claim lacks a declaration. The first one counts, but every shortcut needs `relativeEpochs`. */
   noteMissing(claim: string, declaration: Declaration): void {
-    if (!this.#missing.has(claim)) this.#missing.set(claim, declaration);
+    if (!this.#missing.has(claim) || declaration === "relativeEpochs") this.#missing.set(claim, declaration);
   }
 
   /** A search without the verdicts that it has withheld for a missing declaration. Other searches may still decide them. */
@@ -86,7 +86,9 @@ export class Refusals {
       const undeclared = this.#missing.get(verdict.claim);
       const longRun = this.longRuns.get(verdict.claim);
       const obstacle = this.#obstacles.get(verdict.claim) ?? this.#obstacles.get(null);
-      if (!isOpen(verdict)) return verdict;
+      const isOpenWithRequests = verdict.withRequests?.same === 0;
+      if (!isOpen(verdict))
+        return isOpenWithRequests && undeclared && longRun ? { ...verdict, undeclared, longRun } : verdict;
       if (undeclared !== undefined) return { ...verdict, undeclared, ...(longRun && { longRun }) };
       // Without growth, it is not the terms that keep the claim open.
       return obstacle === undefined || !decision.growth?.field ? verdict : { ...verdict, obstacle };

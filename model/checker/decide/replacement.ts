@@ -8,17 +8,17 @@ import type { Exploration } from "../explore/result.ts";
 import { calmScenario, hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Limits, Progress } from "../state-space/limits.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
-import { withOnly } from "./attempt.ts";
 import { areAlike, type Facts } from "./facts.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
-import type { OpenFault } from "./harder.ts";
+import type { OpenFault } from "./open-fault.ts";
 import { fitBounds } from "./refute.ts";
+import { withOnly } from "./search.ts";
 
 /** A protocol, the options of its searches, and what is known about it. */
 interface Subject {
   readonly model: Model;
   readonly options: Pick<ExploreOptions, "parameters" | "signal" | "memory">;
-  readonly choice: { readonly facts: Facts };
+  readonly facts: Facts;
   /** How often the walks without bounds may call the reducer in each scenario; no limit by default. */
   readonly mostCalls?: number;
 }
@@ -114,7 +114,7 @@ export function* lengthenFault(
   function* isEnough(ticks: number): Generator<Progress, boolean> {
     const long = { ...alone, [budget]: ticks };
     if (yield* isReplacedInWalks(subject, long)) return true;
-    return subject.choice.facts.failovers.some(({ scenario, hasThrown }) => hasThrown && areAlike(scenario, long));
+    return subject.facts.failovers.some(({ scenario, hasThrown }) => hasThrown && areAlike(scenario, long));
   }
   let ticks = given[budget]!;
   for (const most of [ticks, ...longer]) {
@@ -157,12 +157,12 @@ function limitCalls(model: Model, most: number, outer: Limits["signal"]): { mode
  * counts, too.
  */
 function* search(
-  { model, options, choice }: Subject,
+  { model, options, facts }: Subject,
   scenario: Scenario,
   how: ExploreOptions,
   mostCalls?: number,
 ): Generator<Progress, Exploration | null> {
-  const { failovers } = choice.facts;
+  const { failovers } = facts;
   const way = JSON.stringify(how);
   const known = failovers.find((fact) => {
     const requests = Math.max(fact.scenario.requests, fact.found === null ? 0 : scenario.requests);

@@ -13,8 +13,15 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { type Schedule, scheduleOf } from "../trace/schedule.ts";
-import { isRefusal, withOnly } from "./attempt.ts";
-import type { KnownRun } from "./facts.ts";
+import { isRefusal, withOnly } from "./search.ts";
+
+/** A run, and the fairness that it has if it is infinite. */
+export interface KnownRun {
+  readonly trace: Trace;
+  /** The claim for which it was found. */
+  readonly claim?: string;
+  readonly liveness?: Verdict["liveness"] | undefined;
+}
 
 /**
  * Takes runs again in a scenario, and looks at some claims on the way.

@@ -11,7 +11,7 @@ import { findRisingEpoch } from "./rising-epoch.ts";
 const withPolls = (lastTerm = -1) => anyModel(createElection({ polls: true, lastTerm }, [oneLeaderPerEpoch()]));
 
 test("The term of an election with PreVote has no limit", { tags: "gate" }, () => {
-  expect(finish(findRisingEpoch(withPolls(), calmScenario, {}))).toMatchObject({ growth: { field: "term" } });
+  expect(finish(findRisingEpoch(withPolls(), calmScenario, {}))).toMatchObject({ field: "term" });
 });
 
 test.each([5, 40, 1_000])("A cap at term %i is a limit", (lastTerm) => {
@@ -40,10 +40,9 @@ test("A first check goes on beyond a hundred levels, since they have few electio
 });
 
 test("A check bounds the term, unless the model is finite", () => {
-  const options = { choice: { statesUntilFailover: 10_000_000 } };
-  expect(decide(withPolls(), calmScenario, options).verdicts[0]).toMatchObject({
+  expect(decide(withPolls(), calmScenario).verdicts[0]).toMatchObject({
     verdict: "holds within bounds",
     bounds: { "state.term": expect.any(Number) },
   });
-  expect(decide(withPolls(40), calmScenario, options)).toMatchObject({ exhaustive: true });
+  expect(decide(withPolls(40), calmScenario)).toMatchObject({ exhaustive: true });
 });

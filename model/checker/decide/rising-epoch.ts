@@ -33,7 +33,7 @@ export function* findRisingEpoch(
   model: Model,
   scenario: Scenario,
   { parameters, signal }: ExploreOptions,
-): Generator<void, { readonly growth: Growth; readonly isSlow: true } | null> {
+): Generator<void, Growth | null> {
   const { nodes, bounds } = scenario;
   const isBounded = Object.keys(bounds).some((name) => name === "depth" || findMeasure(model, name) !== undefined);
   // Such a program repeats the whole run for each step.
@@ -55,7 +55,7 @@ export function* findRisingEpoch(
       (yield* climb(open(slow), field, risesOfAField, signal));
     if (far === null) return null;
     const declared = Object.entries(model.bounds ?? {}).find(([, measure]) => measure(far.state) > risesOfAField / 10);
-    return { growth: { field, most: near.epoch, step: null, bound: declared?.[0] ?? null }, isSlow: true };
+    return { field, most: near.epoch, step: null, bound: declared?.[0] ?? null };
   } catch (error) {
     // The search itself reports a faulty protocol, with a run, if it gets that far.
     if (error instanceof InputError) return null;

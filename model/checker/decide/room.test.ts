@@ -11,15 +11,10 @@ import {
   setTimer,
   type Vocabulary,
 } from "../../../spec/index.ts";
-import { finish } from "../explore/explore.ts";
 import { calmScenario, type DecideOptions, decide, type Scenario } from "../index.ts";
+import { withoutHunt } from "../test/decide/quick.ts";
 import { heartbeats } from "../test/support/heartbeats.ts";
-import { chooseEffort } from "./choice-options.ts";
-import { Inquiry } from "./inquiry.ts";
-import { addOutlook } from "./outlook.ts";
-import { choosing } from "./plan.ts";
 import { findMissingRoom } from "./room.ts";
-import { boundedMessages, failoverBounds } from "./stages/bounds.ts";
 
 test.each<[Partial<Scenario>, number | null]>([
   [{ lateTicks: 5 }, 10 + 3],
@@ -64,8 +59,7 @@ describe("If the checker must bound the messages in flight,", { tags: "long" }, 
   } satisfies Model<Turns> as unknown as Model;
   const base: Scenario = { ...calmScenario, nodes: 2, requests: 1, network: "unordered" };
   const late = { ...base, lateTicks: 4 };
-  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 5_000 };
-  const options: DecideOptions = { maxStates: 5_000, choice };
+  const options: DecideOptions = { maxStates: 5_000, budget: { ...withoutHunt, work: 5 } };
   const narrow = { "state.term": 2, inflight: 2 };
 
   test.each<[Partial<Scenario>, string]>([
@@ -88,18 +82,10 @@ describe("If the checker must bound the messages in flight,", { tags: "long" }, 
       return [{ term: Math.min(2, (next as Turns["State"]).term) }, ...effects];
     };
     const model = { ...chatty, protocol: { ...chatty.protocol, step } };
-    const inquiry = new Inquiry(model, waiting, { choice: chooseEffort({}) }, choosing);
-    inquiry.mayConclude = "bounds";
-    inquiry.nextBounds = { inflight: 2 };
-    const after = [failoverBounds, boundedMessages].map((stage) => {
-      if (stage.applies(inquiry)) Array.from(stage.run(inquiry));
-      return [inquiry.coverage?.bounds, inquiry.isCoverageEnough];
-    });
+    const budget = { ...withoutHunt, plain: 1, further: 1 };
+    const { verdicts } = decide(model, waiting, { effort: "cell", triesRequests: false, budget });
     // The cut holds back five heartbeats, and the bound rises by thirds.
-    expect(after).toEqual([
-      [{ inflight: 2 }, false],
-      [{ inflight: 8 }, true],
-    ]);
+    expect(verdicts).toMatchObject([{ verdict: "holds within bounds", bounds: { inflight: 8 } }]);
   });
 
   test("a bound that is given keeps its verdict, and gets a note", () => {
@@ -120,9 +106,11 @@ describe("If the checker must bound the messages in flight,", { tags: "long" }, 
     [4, false],
   ])("with %i late ticks, a way back within the bound of an expected table counts: %s", (lateTicks, counts) => {
     const model = { ...chatty, claims: [recoverable("any", () => true)] };
-    const asked = { ...options, triesRequests: false };
-    const decision = decide(model, { ...base, lateTicks }, asked);
-    const { verdicts } = finish(addOutlook(model, decision, { ...asked, recorded: { claims: [], bounds: narrow } }));
+    const { verdicts } = decide(
+      model,
+      { ...base, lateTicks },
+      { ...options, recorded: { claims: [], bounds: narrow } },
+    );
     expect(verdicts[0]!.wayBack !== undefined).toBe(counts);
   });
 });
@@ -182,7 +170,7 @@ const forgetful: Model<Voting> = {
 };
 
 test("The lowest epochs show a double vote that a bound on messages would hide", { tags: "long" }, () => {
-  const options = { maxStates: 100_000, choice: { ...chooseEffort({}), hasWalks: false } };
+  const options = { effort: "cell", budget: withoutHunt } as const;
   const { verdicts } = decide(forgetful, { ...calmScenario, lateTicks: 5 }, options);
   expect([verdicts[0]!.verdict, verdicts[0]!.bounds]).toEqual(["violated", { "state.term": 1 }]);
 });

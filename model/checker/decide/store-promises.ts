@@ -16,9 +16,9 @@ import type { Model } from "../../../spec/model.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { withOnly } from "./attempt.ts";
 import { addRefutations, type Decision, isOpenClaim, listRefutations } from "./decision.ts";
 import { isFinished } from "./judge.ts";
+import { withOnly } from "./search.ts";
 
 type Store = Pick<Model, "store">;
 

@@ -18,7 +18,7 @@ import type { StrategyName } from "./options.ts";
 export type NotTested = { readonly needs: string; readonly isCondition?: true } | { readonly witness: string };
 
 /**
- * A kind of search: breadth first with all states, or with symmetry or relative epochs; aimed walks; decision diagrams
+ * A kind of search: breadth first with all states, or with symmetry or relative epochs; random runs; decision diagrams
  * by levels, or in rounds; a search within bounds that `decide` has chosen; the replay of a run that was found for
  * another purpose. The traces of walks, rounds and the last two need not be shortest.
  */
@@ -54,6 +54,8 @@ export interface Verdict {
     /** Set by the commands: what the code does with more than `same` requests that they cannot decide for all terms. */
     readonly obstacle?: string;
   };
+  /** Set by {@link decide} in place of `withRequests`, if there are requests and the claim is made only without them. */
+  readonly withoutRequests?: true;
   /** Set by `matrix` and `docs` if a claim holds without requests, and “within bounds” only because of the runs with them. */
   readonly isWholeWithoutRequests?: true;
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
@@ -74,10 +76,10 @@ export interface Verdict {
   readonly longRun?: Trace;
   /**
    * Of a claim about infinite runs that is undecided, at least in a longer fault: a fair run that has not met it in all
-   * its `steps`. The trace is its beginning, with all faults. That is no verdict, and only the commands look for it.
+   * its `steps`. The trace is its beginning, with all faults. That is no verdict. Only {@link decide} sets it.
    */
   readonly longWalk?: { readonly trace: Trace; readonly steps: number; readonly scenario: Scenario };
-  /** Of a `recoverable` claim that is undecided: a scenario with bounds in which it holds. Only the commands set it. */
+  /** Of a `recoverable` claim that is undecided: a scenario with bounds in which it holds. Only {@link decide} sets it. */
   readonly wayBack?: Scenario;
   /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */
   readonly decidedBy?: DecidedBy;

@@ -42,7 +42,7 @@ const risingUntil = (gap: number): Model<Terms> =>
   counting((state) => ({ ...rise(state), leads: state.high - state.low === gap }));
 const alone: Scenario = { ...calmScenario, nodes: 1 };
 const merged = { relativeEpochs: true, saturation: 2 };
-const brief = { maxStates: 50, choice: { goesOnAtLimit: true, statesUntilFailover: 0 } };
+const brief = { maxStates: 50 };
 const claim = oneLeadsAgainAndAgain().name;
 
 test("a term that rises alone violates recovery, and both runs can be taken again", () => {

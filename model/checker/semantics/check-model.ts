@@ -148,7 +148,7 @@ function checkClaim(claim: unknown, index: number, wrong: (what: string) => Inpu
     .find((one) => !hazards.includes(one));
   if (hazard !== undefined)
     throw wrong(`the claim ${shown(name)} is made under the hazard ${shown(hazard)}: there are ${hazards.join(", ")}`);
-  for (const mark of ["relativeEpochs", "mayForget"]) {
+  for (const mark of ["relativeEpochs", "mayForget", "withoutRequests"]) {
     if (claim[mark] && claim[mark] !== true)
       throw wrong(`${mark} of the claim ${shown(name)} is ${shown(claim[mark])}: give true or false`);
   }

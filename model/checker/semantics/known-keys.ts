@@ -46,7 +46,7 @@ const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
 const ofHistories = ["name", "words", "initial", "next", "rename", "shift"];
 const ofClaims = [
   ...["kind", "name", "words", "formula", "under", "holds", "parts", "calls", "fairness", "history", "witness"],
-  ...["needs", "relativeEpochs", "mayForget", "saturation", "reason", "source"],
+  ...["withoutRequests", "needs", "relativeEpochs", "mayForget", "saturation", "reason", "source"],
 ];
 
 /** Without these, a verdict is just as true: they describe something, or choose how to search and what to show. */

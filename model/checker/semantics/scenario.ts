@@ -109,7 +109,13 @@ export function circumstances(scenario: Scenario, model: { readonly store?: numb
   );
   const { crashing } = scenario;
   const { store } = model;
-  return { hazards: hazards(scenario), times, ...(crashing && { crashing }), ...(store !== undefined && { store }) };
+  return {
+    hazards: hazards(scenario),
+    times,
+    ...(crashing && { crashing }),
+    ...(store !== undefined && { store }),
+    ...(scenario.requests > 0 && { hasRequests: true }),
+  };
 }
 
 /** The budgets, in the order in which an environment holds them. */

@@ -206,7 +206,7 @@ function listSuccessors<V extends Vocabulary>(space: StateSpace<V>, place: Place
 }
 
 /** The state at the end of a trace. Bounds do not limit its steps. */
-function findEnd<V extends Vocabulary>(space: StateSpace<V>, trace: Trace): Int32Array {
+export function findEnd<V extends Vocabulary>(space: StateSpace<V>, trace: Trace): Int32Array {
   let place: Place = { state: findBeginning(space, trace), change: 0, from: null };
   for (const { step, action, after } of trace.steps) {
     const wanted = canonical(action);

@@ -55,7 +55,8 @@ const reality: readonly Hazard[] = [
 /** The faults that may have happened, as far as the logs show. */
 export function circumstancesOf({ items }: Merged): Circumstances {
   const forgot = items.some((item) => item.kind === "taken" && item.action.type === "amnesia");
-  return { hazards: forgot ? [...reality, "amnesia"] : reality, times: Number.MAX_SAFE_INTEGER };
+  const hazards = forgot ? [...reality, "amnesia" as const] : reality;
+  return { hazards, times: Number.MAX_SAFE_INTEGER, hasRequests: true };
 }
 
 /** Checks every claim of the model that is made under all these faults. */

@@ -87,7 +87,16 @@ test("--claimed ignores claims that are not made in the scenario, also in the ex
 
 test("--max-states ends an endless exploration with status 3", { tags: "long" }, async () => {
   expect(
-    await recordedAsJson(["check", "./endless.ts", "--timing", "asynchronous", "--max-states", "5000"]),
+    await recordedAsJson([
+      "check",
+      "./endless.ts",
+      "--timing",
+      "asynchronous",
+      "--max-states",
+      "5000",
+      "--strategy",
+      "breadth",
+    ]),
   ).toMatchObject({
     status: 3,
     stopped: "states",

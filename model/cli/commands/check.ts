@@ -10,7 +10,6 @@ import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { describePartOfCrisis, findMissingFault } from "../../catalogue/missing-fault.ts";
 import {
-  addOutlook,
   createFacts,
   decidePromises,
   decidingAloud,
@@ -21,8 +20,6 @@ import {
   isRefutable,
   lengthenFault,
   mayTimeOut,
-  tryWhatIsLeftOut,
-  usualStatesUntilFailover,
 } from "../../checker/decide/index.ts";
 import {
   checkScenario,
@@ -328,7 +325,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     isRecovery: given.recovers,
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
-    choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
+    triesMoreProcesses: given.nodes === undefined,
+    lastResort: readProcessorTime,
+    ...(given.recovers && { reportsLongRun: needsLongWalks }),
   };
   const graphs = new EpochGraphs();
   const tally = { states: 0, hasAllEpochs: false };
@@ -345,27 +344,25 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       ...all,
       ...tries,
       ...effort,
-      choice: { ...tries.choice, ...effort.choice },
       graphs,
       ...(where === scenario && { fault }),
       ...(isChosen && { strategy: name! }),
     };
     const decideModel = function* (decided: Model): Generator<Progress, Decision> {
-      if (vectors === undefined)
-        return yield* decidingAloud(decided, where, options, (verdicts) => provisional.note(verdicts));
       // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
-      const noting = changed(vectors.model, { claims: decided.claims });
-      return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, where, { ...all, strategy: name! }), options);
+      if (vectors !== undefined)
+        yield* exploring(changed(vectors.model, { claims: decided.claims }), where, { ...all, strategy: name! });
+      const plain = vectors !== undefined && { strategy: name! };
+      return yield* decidingAloud(decided, where, { ...options, ...plain }, (verdicts) => provisional.note(verdicts));
     };
     const refused = listRecoveryClaims(asked.model, where.nodes).slice(-where.nodes);
     const question = { model: searched, scenario: where, options, refused, bounds: subject.bounds };
     const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(searched);
     provisional.note(decision.verdicts);
-    const whole = yield* addOutlook(searched, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
-    const found = yield* decidePromises(searched, whole, {
+    const found = yield* decidePromises(searched, decision, {
       fairness: shared.fairness,
       keepsWhole: () => !given.claimed,
-      *decide(promised, part, fairness) {
+      decide(promised, part, fairness) {
         // Checkpoints, the disk and the threads belong to the search of the whole scenario.
         const again = {
           ...shared,
@@ -375,8 +372,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
           fairness,
           ...(all.signal && { signal: all.signal }),
         };
-        const first = yield* deciding(promised, part, { ...again, ...(given.strategy !== undefined && strategy) });
-        return yield* addOutlook(promised, first, again);
+        return deciding(promised, part, { ...again, ...(given.strategy !== undefined && strategy) });
       },
     });
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
@@ -521,7 +517,7 @@ async function lengthenAsked(
 ): Promise<{ readonly lengthened: Scenario | null; readonly wasInterrupted?: true }> {
   if (fault?.mayBeCounted !== true) return { lengthened: scenario };
   return terminal.interruptible(async (signal) => {
-    const subject = { model, options: { parameters, signal }, choice: { facts: createFacts() } };
+    const subject = { model, options: { parameters, signal }, facts: createFacts() };
     const lengthened = await watched(lengthenFault(subject, scenario, fault), terminal, { isAsked: false });
     return signal.aborted ? { lengthened: scenario, wasInterrupted: true } : { lengthened };
   }, mostCallSeconds);

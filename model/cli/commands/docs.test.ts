@@ -95,10 +95,9 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | undecided | undecided |");
   expect(limited).toContain("| partition | undecided | undecided |");
-  expect(limited).toMatch(/^\| \[Leaders are chosen\].*Undecided under crash-stop/m);
+  expect(limited).toMatch(/^\| \[Leaders are chosen\].*Undecided even without a fault/m);
   expect(limited).toMatch(/^- \*\*Network partition.*Undecided: \[leaders are chosen\]/m);
-  // A search in rounds sees all of a few states before it looks at the limit.
-  expect(limited).toContain("| calm | ✓ | ✓ |");
+  expect(limited).toContain("| calm | undecided | undecided |");
 });
 
 test("The user's text stays text, in the page and in its pictures", { tags: "long" }, async () => {
@@ -134,7 +133,7 @@ export default { protocol, claims: [always("small", ({ processes }) => processes
 test("It removes its own outdated pictures, and touches nothing else", { tags: "long" }, async () => {
   await document("again", guide);
   writeFileSync(join(directory, "invariants/again/mine.svg"), "mine");
-  await run("docs", "./again.ts", "--max-states", "2");
+  await run("docs", "./again.ts", "--max-states", "1");
   expect(readdirSync(join(directory, "invariants/again")).sort()).toEqual([
     "mine.svg",
     "roles.svg",

@@ -83,7 +83,9 @@ test("diagrams are recommended if there are too many states and the scenario sui
   tags: "long",
 }, async () => {
   const limited = ["check", "./endless.ts", "--max-states", "100"];
-  expect((await recorded([...limited, "--timing", "asynchronous"])).out).toMatch(/try\s--strategy diagrams/);
+  expect((await recorded([...limited, "--timing", "asynchronous", "--strategy", "breadth"])).out).toMatch(
+    /try\s--strategy diagrams/,
+  );
   expect((await recorded([...limited, "--timing", "asynchronous", "--strategy", "depth"])).out).not.toContain(
     "diagrams",
   );

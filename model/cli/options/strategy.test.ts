@@ -83,7 +83,7 @@ describe("with five processes and no strategy, the report says what decided", { 
       algorithms: registry,
     });
     expect(status).toBe(1);
-    expect(out).toContain("decided by aimed walks; the trace may not be a shortest one");
+    expect(out).toContain("decided by random runs; the trace may not be a shortest one");
     expect(out).toContain("(there may be a shorter trace)");
   });
 });

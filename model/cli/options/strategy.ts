@@ -55,7 +55,7 @@ export function strategyFrom(given: Given<typeof strategyOptions>): StrategyOpti
 const searchWords: Readonly<Record<DecidedBy, string>> = {
   breadth: "breadth-first search",
   representatives: "breadth-first search with symmetry or relative epochs",
-  walks: "aimed walks",
+  walks: "random runs",
   diagrams: "decision diagrams",
   rounds: "decision diagrams",
   bounded: "a search within bounds that the checker has chosen",

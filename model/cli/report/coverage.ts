@@ -1,5 +1,5 @@
 /** What a pass of `check` covers. */
-import { isRefutable } from "../../checker/decide/index.ts";
+import { isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { counted, listed } from "../../output/text/words.ts";
@@ -23,7 +23,7 @@ export function describeCoverage(result: Decision): string {
 /** The requests with which every verdict stays the same; nothing if the model has none. */
 function describeRequests({ scenario, verdicts, requests }: Decision): readonly string[] {
   if (requests === undefined && scenario.requests === 0) return [];
-  const counts = verdicts.filter(isRefutable).map(({ withRequests }) => withRequests?.same ?? 0);
+  const counts = verdicts.filter(isAskedWithRequests).map(({ withRequests }) => withRequests?.same ?? 0);
   const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
   return [most === 0 ? "without requests" : `with ${countRequests(most)}`];
 }

@@ -39,7 +39,7 @@ export function breachCommandOf(found: RecoveryResult): string | undefined {
  */
 export function commandForRun(entry: Entry, verdict: Verdict, write: (entry: Entry) => string = checkCommand): string {
   const { decidedBy, liveness, trace } = verdict;
-  if (liveness === undefined || decidedBy === undefined || decidedBy === "replay")
+  if (liveness === undefined || decidedBy === undefined || decidedBy === "replay" || decidedBy === "walks")
     return write(withBoundsOf(entry, verdict));
   const saturation = trace?.saturation;
   const relativeEpochs = decidedBy === "representatives";

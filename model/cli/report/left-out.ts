@@ -13,8 +13,9 @@ import { counted, listed, printable } from "../../output/text/words.ts";
 import { tickOptions } from "../options/scenario.ts";
 
 /** What `--notes` puts beside a verdict that holds without the declared requests. */
-export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<Decision, "requests">): string {
-  if (requests === undefined) return "";
+export function qualifyRequests(verdict: Verdict, { requests }: Pick<Decision, "requests">): string {
+  const { withRequests, withoutRequests } = verdict;
+  if (requests === undefined || withoutRequests === true) return "";
   if (requests.tried === 0 || withRequests === undefined) return " without requests";
   if (withRequests.same > 0) return `, also with ${countRequests(withRequests.same)}`;
   const { narrower } = withRequests;

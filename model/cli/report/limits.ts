@@ -1,5 +1,5 @@
 /** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
-import { isRefutable } from "../../checker/decide/index.ts";
+import { isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision, Reason } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
@@ -71,7 +71,7 @@ function nameAssumptions({ verdicts, acceptedWithin }: Decision): readonly strin
 
 /** With how many requests all verdicts stay the same. */
 function summariseRequests({ verdicts }: Decision): readonly string[] {
-  const holding = verdicts.filter((one) => isRefutable(one) && one.verdict !== "undecided");
+  const holding = verdicts.filter((one) => isAskedWithRequests(one) && one.verdict !== "undecided");
   const isUnseen = verdicts.some(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   if (holding.length === 0 && !isUnseen) return [];
   const countLeast = (of: "same" | "withinBounds"): number =>

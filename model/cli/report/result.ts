@@ -1,6 +1,6 @@
 /** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
-import { isAboutRuns, isFinished, isRefutable, isUntested } from "../../checker/decide/index.ts";
+import { isAboutRuns, isAskedWithRequests, isFinished, isRefutable, isUntested } from "../../checker/decide/index.ts";
 import { type Decision, judge, type Reason, type Scenario, type Verdict } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
@@ -125,7 +125,7 @@ function describeAllTerms(result: Decision, isCovered: boolean): readonly string
 /** The subject of a sentence on the code that the tracker has followed. More requests may reach other code. */
 function nameFollowedCode({ verdicts, scenario, requests }: Decision): string {
   if (requests === undefined && scenario.requests === 0) return "Your code";
-  const tracked = verdicts.filter((one) => isRefutable(one) && one.trackedFields !== undefined);
+  const tracked = verdicts.filter((one) => isAskedWithRequests(one) && one.trackedFields !== undefined);
   const counts = tracked.map(({ withRequests }) => withRequests?.same ?? 0);
   const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
   return most === 0 ? "Without requests, your code" : `With ${countRequests(most)}, your code`;

@@ -3,7 +3,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { MissingFault } from "../../catalogue/entry.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
-import { countManyStates, isFinished, isRefutable } from "../../checker/decide/index.ts";
+import { isFinished, isRefutable } from "../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
 import type { NamedClaim } from "../../output/text/claim-names.ts";
 import { counted, grouped } from "../../output/text/words.ts";
@@ -74,7 +74,9 @@ export function findWidestSearch(result: Decision): Exploration {
   const search = findDecidingSearch(result);
   if (!isFinished(result)) return search;
   const refuting = result.trial?.refutations.find(({ verdicts }) => verdicts[0]!.kind !== "sometimes");
-  if (refuting !== undefined && !result.verdicts.some(isRefutable)) return refuting;
+  // The counts of a random run are those of its own steps.
+  if (refuting !== undefined && !result.verdicts.some(isRefutable))
+    return refuting.strategy === "walk" ? { ...search, scenario: refuting.scenario } : refuting;
   if (restsOnRecorded(result)) return result.trial!.recorded!;
   return search === result ? (result.trial?.raised ?? result) : search;
 }
@@ -138,9 +140,8 @@ export function unitOf({ symmetry, rounds }: Pick<Exploration, "symmetry" | "rou
  * processes at once, and some claims cannot be decided on sets of states. A larger search has tried diagrams by itself.
  */
 function mayBeSeenInSets(result: Exploration): boolean {
-  const { states, strategy, scenario, symmetry, relativeEpochs, reduction, verdicts } = result;
-  const isPlain =
-    states < countManyStates(scenario) && strategy === "breadth" && !symmetry && !relativeEpochs && !reduction;
+  const { strategy, scenario, symmetry, relativeEpochs, reduction, verdicts } = result;
+  const isPlain = strategy === "breadth" && !symmetry && !relativeEpochs && !reduction;
   return isPlain && scenario.timing === "asynchronous" && verdicts.every(({ liveness }) => liveness === undefined);
 }
 

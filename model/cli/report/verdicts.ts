@@ -136,7 +136,10 @@ function describeClaim(result: Verdict, decision: Decision, advice: Advice): str
   const briefly = result.verdict === "holds" && isForAllTermsWithoutRequests(result) ? " without requests" : "";
   // A claim without premises is only a question. But two leaders of a built-in algorithm would look like a bug.
   const isSplit = !isOwn && result.claim === atMostOneLeads().name && result.verdict === "violated";
-  const premises = claimed || (isNamed && under.length === 0 && !isSplit) ? "" : describeGap(under, scenario);
+  const isExpected = claimed || (isNamed && under.length === 0 && !isSplit);
+  const gap = isExpected ? "" : describeGap(under, scenario);
+  const isAboutRequests = result.withoutRequests === true && (claimed || scenario.requests > 0);
+  const premises = isAboutRequests ? "promised only without requests" : gap;
   return [
     outcomeOf(result) + (hasNotes ? conditionOf(result, scenario) + requests : briefly),
     proved.includes(result.claim) ? (result.verdict === "holds" ? "proved" : "proved without bounds") : "",

@@ -95,11 +95,11 @@ describe("an expression that the tracker cannot follow", { tags: ["long"] }, () 
 
 test("if the tracker gives up, the report names the expression, its line and the bound", { tags: "long" }, async () => {
   const source = `import votes from "${join(import.meta.dirname, "../../bench/checker/undeclared/votes.ts")}";
-    const forget = (voter) => (voter.term === 57 ? { ...voter, hasVoted: false } : voter);
+    const forget = (voter) => (voter.term === 57_000 ? { ...voter, hasVoted: false } : voter);
     const step = (cluster, voter, event) => votes.protocol.step(cluster, forget(voter), event);
     export default { ...votes, protocol: { ...votes.protocol, step } };`;
   writeFileSync(join(directory, "late.mjs"), source);
-  const obstacle = "`voter.term === 57` in late.mjs:2 depends on the size of a term";
+  const obstacle = "`voter.term === 57_000` in late.mjs:2 depends on the size of a term";
   const { status, byClaim } = await check("./late.mjs");
   const verdict = byClaim["one leader per epoch"]!;
   expect(status).toBe(3);
@@ -110,7 +110,7 @@ test("if the tracker gives up, the report names the expression, its line and the
 });
 
 describe("a request that looks at the size of a term", { tags: "long" }, () => {
-  const obstacle = "`voter.term >= 100` in compact.mjs:2 depends on the size of a term";
+  const obstacle = "`voter.term >= 100_000` in compact.mjs:2 depends on the size of a term";
 
   /** Writes an election whose request runs this expression, and returns its path. */
   function saveElection(name: string, compact: string): string {
@@ -124,7 +124,7 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
   }
 
   const saveResetting = (): string =>
-    saveElection("compact", "voter.term >= 100 ? { ...voter, term: 0, hasVoted: false } : voter");
+    saveElection("compact", "voter.term >= 100_000 ? { ...voter, term: 0, hasVoted: false } : voter");
 
   test("is named by `check`, which speaks only of runs without requests", async () => {
     const { status, out } = await run("check", saveResetting());
@@ -134,6 +134,11 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
     expect(out).not.toMatch(/for all terms(?! without requests)/);
     expect(out).toContain("Without requests, your code only compares");
     expect(out).toContain(`With requests, ${obstacle}, so not all terms were checked.`);
+  });
+
+  test("is found by the hunt if it does harm in an early term", async () => {
+    const early = saveElection("early", "voter.term >= 100 ? { ...voter, term: 0, hasVoted: false } : voter");
+    expect((await run("check", early)).status).toBe(1);
   });
 
   test("gives the cells of `matrix` their ≤", async () => {
@@ -185,10 +190,10 @@ describe("a declaration of epochs", { tags: "long" }, () => {
     expect(verdicts.map(({ trackedFields }) => trackedFields).filter(Boolean)).toEqual([]);
   });
 
-  test("causes a warning if the code looks at the size of a term, although nothing depends on that", async () => {
+  test("is not used if the code looks at the size of a term, even if no test shows a difference", async () => {
     const { status, out } = await run("check", ...save("harmless", { ...inLateTerm("idle"), model }));
-    expect(status).toBe(0);
-    expect(out).toContain("Warning: `term === 5000` in harmless.mjs:2 depends on the size of a term. That contradicts");
+    expect(status).toBe(3);
+    expect(out).toContain("The declaration “epochs” is not used, since `term === 5000` in harmless.mjs:2 depends on");
   });
 
   test("is said to be only tested if the code cannot be followed", async () => {

@@ -30,7 +30,9 @@ test("`docs` names its bound on the page", async () => {
 });
 
 test("`check` advises no number for a bound that it has not tested", async () => {
-  const text = (await recorded(["check", ...ballots, ...few])).out.replace(/\s+/g, " ");
+  // A single process is never replaced.
+  const { out, err } = await recorded(["check", "./ballots.ts", "--nodes", "1", ...few]);
+  const text = `${err} ${out}`.replace(/\s+/g, " ");
   expect(text).toContain("use --bound state.seen.ballot=N. N must leave room to replace a leader.");
   expect(text).not.toMatch(/--bound \S+=\d/);
 });

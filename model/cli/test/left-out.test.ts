@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { recorded, recordedAsJson } from "./fixtures/recorder.ts";
-import { write } from "./small-models.ts";
+import { untracked, write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-left-out-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -27,7 +27,7 @@ test("a witness that a request reaches is seen, although its claim stays undecid
   const protocol = `init: () => ({ leads: false, term: 0 }),
     step: (_, state, { type }) => type === "start" ? [state] : [{ leads: true, term: state.term + 1 }, setTimer("beat")],`;
   const { status, byClaim } = await check(
-    `${save("witness", write(alone, protocol, requests))} --nodes 1 --max-states 100`,
+    `${save("witness", write(alone, protocol, requests) + untracked)} --nodes 1 --max-states 100`,
   );
   expect([status, byClaim["somebody leads"]!.verdict, byClaim["at most one leads"]!.verdict]).toEqual([
     3,
@@ -128,7 +128,7 @@ test("a voluntary handover does not keep the pause short", { tags: ["long", "gat
     },`;
   const { out } = await run(`matrix ${save("handover", write(alone, protocol))} ${paused} --safe --notes`);
   expect(out).toMatch(/paused process +two/);
-  expect(out).toContain("up to 75 ticks for claims about states and steps");
+  expect(out).toContain("the most ticks that processes miss: 30");
 });
 
 test.each([6, 30])(

@@ -68,11 +68,7 @@ async function askEveryWay(name: string): Promise<void> {
         : junit.includes("<skipped")
           ? "open"
           : "passed",
-    decide: attempt(
-      () =>
-        judge(decide(model, scenarioOf(crisisOf(crisis)), { maxStates: 3_000, choice: { goesOnAtLimit: true } }))
-          .outcome,
-    ),
+    decide: attempt(() => judge(decide(model, scenarioOf(crisisOf(crisis)), { maxStates: 3_000 })).outcome),
     checkAllStates: attempt(() => checkAllStates(model, { faults, ...limit }) && "passed"),
   };
   expect(found).toEqual(Object.fromEntries(Object.keys(found).map((way) => [way, outcome])));
@@ -114,8 +110,7 @@ describe("what was left out is named:", () => {
   test("what grows, what was covered, and the mark that would help", { tags: "long" }, async () => {
     const file = save("terms without end, and a claim without a mark");
     const { model } = await loadModel(`./${file}.mjs`, directory);
-    let time = 0;
-    expect(decide(model, scenarioOf(crisisOf("calm")), { choice: { now: () => (time += 5) } })).toMatchObject({
+    expect(decide(model, scenarioOf(crisisOf("calm")), { maxStates: 30_000 })).toMatchObject({
       stopped: "states",
       growth: { field: "term" },
       covered: { bounds: { "state.term": expect.any(Number) } },

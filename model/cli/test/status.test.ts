@@ -30,13 +30,14 @@ describe("The status", { tags: ["long", "gate"] }, () => {
   test.each(["check", "check --smoke", "matrix --safe"])(
     "of %s is 3 if a bound cuts the faults short",
     async (command) => {
-      // Process 1 hands the lead to process 2, and then sends it a message at every tick.
+      // Process 1 hands the lead to process 2, and then sends it a message at every tick. It counts these without end.
       const beats = `step: ({ self }, state, { type }) => {
         if (self !== 1) return [{ ...state, leads: state.leads || type === "receive" }];
-        return type === "start" ? [state, setTimer("beat")] : [{ ...state, leads: false }, send(2, {}), setTimer("beat")];
+        if (type === "start") return [state, setTimer("beat")];
+        return [{ ...state, leads: false, term: state.term + 1 }, send(2, {}), setTimer("beat")];
       },`;
       const asked = `${command} ${save(write(alone, beats) + untracked)} --crisis late-messages --late-ticks 4`;
-      expect(await run(`${asked} --bound inflight=3`)).toEqual({
+      expect(await run(`${asked} --bound state.term=9 --bound inflight=3`)).toEqual({
         status: 3,
         text: expect.stringMatching(/Undecided \(exit status 3\).* cuts the faults short.* --bound/),
       });

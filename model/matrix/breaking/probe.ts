@@ -7,7 +7,7 @@ import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { findSource, statesOfFirstLevels } from "../../checker/decide/index.ts";
+import { findSource } from "../../checker/decide/index.ts";
 import {
   calmScenario,
   canonical,
@@ -99,7 +99,7 @@ const effort: DecideOptions = {
   triesRequests: false,
   findsDeadEnd: false,
   testsBounds: true,
-  choice: { goesOnAtLimit: true, statesUntilFailover: 0, from: statesOfFirstLevels },
+  effort: "glance",
 };
 
 /** Looks for a violation among the known runs. `check` counts them, too, so its search needs no states. */

@@ -43,7 +43,7 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
 }
 
 function describeContradiction(use: string): string {
-  return `Warning: ${printable(use)}. That contradicts the declaration “epochs”, on which a verdict for all epochs rests.`;
+  return `The declaration “epochs” is not used, since ${printable(use)}.`;
 }
 
 function describeUnfollowed(obstacle: string): string {

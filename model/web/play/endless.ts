@@ -3,7 +3,7 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { chooseEffort, isFinished } from "../../checker/decide/index.ts";
+import { isFinished } from "../../checker/decide/index.ts";
 import { deciding, type Verdict } from "../../checker/index.ts";
 import { asWhole } from "../../matrix/answer.ts";
 import { placesOf } from "./address.ts";
@@ -40,7 +40,7 @@ export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Genera
     generate: false,
     testsBounds: true,
     triesRequests: false,
-    choice: chooseEffort({ maxStates }),
+    effort: "cell",
   });
   const report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, endless: [] };
   let step = search.next();

@@ -1,20 +1,14 @@
 /** What the planner makes of a test that fails in the graph, and when it asks the graph. */
 import { describe, expect, test } from "vitest";
-import { always, type Claim, never } from "../../../../spec/claim.ts";
-import { atMostOneLeads, oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";
+import { never } from "../../../../spec/claim.ts";
+import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { send, setTimer } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
-import { EpochGraphs } from "../../decide/epoch-graphs.ts";
-import { Inquiry } from "../../decide/inquiry.ts";
-import { choosing } from "../../decide/plan.ts";
-import { earlyGraphInAllEpochs, graphInAllEpochs } from "../../decide/stages/all-epochs.ts";
 import { type Decision, decide, type Scenario } from "../../index.ts";
-import { checkModel } from "../../semantics/check-model.ts";
 import { expectRealBug, makeToy, marks, pair, runaway, type Sketch, type Toy, withSteps } from "./toys.ts";
 
-/** The first search gives way to the others after its first levels. */
 function decideEarly(model: Model<Toy>, scenario: Scenario = pair): Decision {
-  return decide(model, scenario, { maxStates: 3_000, choice: { from: 1, goesOnAtLimit: true } });
+  return decide(model, scenario, { maxStates: 3_000 });
 }
 
 /** Process 1 tells process 2 each new term. Two timers of random lengths multiply the states of each term. */
@@ -53,7 +47,7 @@ describe("If the protocol fails a test of the graph", () => {
     expect(unused).toContainEqual(failedTest);
   });
 
-  test("only with requests, the verdict without them stays", { tags: "long" }, () => {
+  test("only with requests, no verdict says that it holds with them", { tags: "long" }, () => {
     const sketch = announce({
       request: (state, { theirs }) => [state.term === theirs ? { ...state, role: "leader" } : state],
     });
@@ -77,18 +71,4 @@ test("the verdict names the mark saturation if a claim lacks only that", { tags:
   });
   expect(decideEarly(makeToy(runaway, claim)).verdicts[0]).toMatchObject({ undeclared: "saturation" });
   expect(decideEarly(makeToy(runaway, { ...claim, ...marks })).verdicts[0]!.verdict).toBe("holds");
-});
-
-test("a claim with a user's own history variable waits for the first search and the walks", () => {
-  const history = { name: "nothing", words: "nothing", initial: null, next: () => null, shift: () => null };
-  const ask = (claim: Claim<Toy> | Claim): readonly boolean[] => {
-    const model = checkModel(makeToy(runaway, claim) as unknown as Model, "decide");
-    const inquiry = new Inquiry(model, pair, { graphs: new EpochGraphs() }, choosing);
-    return [earlyGraphInAllEpochs, graphInAllEpochs].map((stage) => stage.applies(inquiry));
-  };
-  expect(ask(always<Toy, null>("remembers", () => true, { ...marks, history, mayForget: true }))).toEqual([
-    false,
-    true,
-  ]);
-  expect(ask(oneLeaderPerEpoch())).toEqual([true, true]);
 });

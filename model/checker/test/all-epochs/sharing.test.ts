@@ -4,7 +4,6 @@ import { alwaysEventually, type Claim, leadsTo, never, sometimes } from "../../.
 import type { Model } from "../../../../spec/model.ts";
 import type { World } from "../../../../spec/world.ts";
 import { EpochGraphs, type GraphQuestion } from "../../decide/epoch-graphs.ts";
-import { createFacts } from "../../decide/facts.ts";
 import { decide, type Scenario } from "../../index.ts";
 import { checkModel } from "../../semantics/check-model.ts";
 import { makeToy, pair, runaway, someoneIs, type Toy, withSteps } from "./toys.ts";
@@ -24,7 +23,7 @@ function ask(claim: Claim<Toy>, faults: Partial<Scenario> = {}, options: GraphQu
 }
 
 function build(question: GraphQuestion, graphs = new EpochGraphs()): EpochGraphs {
-  for (const _ of graphs.build(question, { states: 10_000, work: 10_000 }, createFacts()));
+  for (const _ of graphs.build(question, { states: 10_000, work: 10_000 }));
   return graphs;
 }
 

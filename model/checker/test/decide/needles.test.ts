@@ -3,8 +3,6 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
-import { choosing } from "../../decide/plan.ts";
-import { finish } from "../../explore/explore.ts";
 import {
   decide,
   type Exploration,
@@ -18,6 +16,7 @@ import {
 import { sharingChecks } from "../../semantics/checked-calls.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { arbitraryNeedle, hide, type Needle } from "./needles.ts";
+import { withoutBreadth, withoutHunt } from "./quick.ts";
 
 /** Each case is searched in about twenty ways. */
 const runs = Math.ceil(countRuns(15) / 3);
@@ -105,9 +104,11 @@ describe("a needle", { tags: "random" }, () => {
         expect(look(needle, (model, scenario) => explore(sharingChecks(model), addBound(scenario, needle)))).toBe(
           "violated",
         );
-        const choice = { from: 0, hasWalks: false, goesOnAtLimit: true };
         const search = (model: Model, scenario: Scenario): Exploration =>
-          finish(choosing(model, isBounded ? addBound(scenario, needle) : scenario, { maxStates: 5_000 }, choice));
+          decide(model, isBounded ? addBound(scenario, needle) : scenario, {
+            maxStates: 5_000,
+            budget: withoutBreadth,
+          });
         expect(look(needle, search)).toBe("violated");
       }),
       { numRuns: Math.ceil(runs / 3) },
@@ -117,7 +118,7 @@ describe("a needle", { tags: "random" }, () => {
   test("beyond the bounds does not hold for all epochs", () => {
     fc.assert(
       fc.property(arbitraryNeedle, (needle) => {
-        const options = { testsBounds: true, choice: { hasWalks: false } };
+        const options = { testsBounds: true, budget: withoutHunt };
         const found = look(needle, (model, scenario) => decide(model, { ...scenario, bounds: { epoch: 1 } }, options));
         expect(["violated", "holds within bounds", "undecided"]).toContain(found);
       }),

@@ -1,7 +1,13 @@
 /** Makes `decide` give up soon on a model without end, and at the same point on every machine. */
 import type { Model } from "../../../../spec/model.ts";
-import type { ChoiceOptions } from "../../decide/choice-options.ts";
+import type { Budget } from "../../decide/budget.ts";
 import { type Decision, decide, deciding, type Scenario } from "../../index.ts";
+
+/** The hunt finds most planted violations, and so would hide the faults of the searches. */
+export const withoutHunt: Partial<Budget> = { moves: 0, longMoves: 0 };
+
+/** The plain searches give way at once to the others. */
+export const withoutBreadth: Partial<Budget> = { ...withoutHunt, first: 1, plain: 1 };
 
 /** A clock on which the same time passes between any two readings. */
 export function createClock(stepMilliseconds: number): () => number {
@@ -13,11 +19,8 @@ export function createClock(stepMilliseconds: number): () => number {
 }
 
 /** Decides with a low limit for each search. */
-export function decideQuickly(model: Model, scenario: Scenario, choice: ChoiceOptions = {}): Decision {
-  return decide(model, scenario, {
-    maxStates: 1_000,
-    choice: { now: createClock(100), goesOnAtLimit: true, ...choice },
-  });
+export function decideQuickly(model: Model, scenario: Scenario, budget: Partial<Budget> = {}): Decision {
+  return decide(model, scenario, { maxStates: 1_000, budget: { work: 100, patience: 1_000, ...budget } });
 }
 
 /**
@@ -35,8 +38,7 @@ export function decideBeyondBounds(model: Model, scenario: Scenario): Decision {
     states = 0;
     return isFull ? 1 : 0;
   };
-  const choice = { now: createClock(100), hasWalks: false };
-  const search = deciding(model, scenario, { testsBounds: true, memory, choice });
+  const search = deciding(model, scenario, { testsBounds: true, memory, budget: withoutHunt });
   for (;;) {
     const next = search.next();
     if (next.done === true) return next.value;

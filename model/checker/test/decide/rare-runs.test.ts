@@ -6,6 +6,7 @@ import { isLiveness } from "../../../../spec/claim.ts";
 import { decide, type ExploreOptions, explore } from "../../index.ts";
 import { expectFair } from "../support/expect-fair.ts";
 import { expectWalk } from "../support/expect-walk.ts";
+import { withoutBreadth } from "./quick.ts";
 import { arbitraryRareRun, flaws, hideRun, type RareRun } from "./rare-runs.ts";
 
 const runs = Math.ceil(countRuns(15) / 10);
@@ -43,7 +44,7 @@ test.for(["trap", "blink", "duel"] as const)(
   { tags: "long" },
   (flaw) => {
     const { model, scenario } = hideRun({ flaw, beats: 30, nodes: 7 });
-    const { verdicts, states } = decide(model, scenario, { traces: false, choice: { from: 0, hasWalks: false } });
+    const { verdicts, states } = decide(model, scenario, { traces: false, budget: withoutBreadth });
     expect(states).toBeGreaterThan(4_000_000);
     expect(verdicts.map(({ verdict, decidedBy }) => [verdict, decidedBy])).toEqual(
       flaws[flaw][1].map((one) => [one, "rounds"]),

@@ -12,7 +12,7 @@ import { decideForPage } from "../../../cli/commands/docs-fault.ts";
 import { describeNarrowBounds, qualifyRequests } from "../../../cli/report/left-out.ts";
 import { entriesFor } from "../../../matrix/any-protocol.ts";
 import { decideEntry } from "../../../matrix/findings.ts";
-import { chooseEffort, usualStatesOfACell } from "../../decide/choice-options.ts";
+import { usualStatesOfACell } from "../../decide/budget.ts";
 import { finish } from "../../explore/explore.ts";
 import { calmScenario, type Decision, decide, explore, type Scenario } from "../../index.ts";
 import { checkAsFile } from "./command-line.ts";
@@ -74,7 +74,7 @@ test.each(["calm", "leader crash"])(
 );
 
 test("a search with a request that has ended within narrower bounds is reported", () => {
-  const decision = decide(forgottenVote, calmScenario, { maxStates: usualStatesOfACell, choice: chooseEffort({}) });
+  const decision = decide(forgottenVote, calmScenario, { effort: "cell" });
   const verdict = decision.verdicts[0]!;
   expect(qualifyRequests(verdict, decision)).toBe(" without requests; with 1 request, within state.term ≤ 2");
   const { verdicts } = explore(forgottenVote, { ...calmScenario, ...verdict.withRequests!.narrower });

@@ -19,7 +19,7 @@ test("Every search stops at about the limit, also those for all terms and with r
   };
 
   const model = withTally(registry["raft"]!.model, tally);
-  const options = { maxStates, claims: ["one leader per epoch", "one vote per term"], choice: { from: 1 } };
+  const options = { maxStates, claims: ["one leader per epoch", "one vote per term"] };
   const { requests } = decide(model, { ...calmScenario, crashes: 1 }, options);
 
   expect(tally.hasAllEpochs).toBe(true);

@@ -3,13 +3,13 @@ import { expect } from "vitest";
 import { type Claim, isLiveness } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { checkAllStates } from "../../../testing/index.ts";
-import { isForSets } from "../../decide/in-sets.ts";
+import { isForSets } from "../../decide/steps/diagrams.ts";
 import { decide, explore, InputError, judge, type Scenario, withWitnesses } from "../../index.ts";
 import type { VerdictName } from "../../state-space/claims.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { judgeNaively } from "../naive/liveness.ts";
 import { checkAsFile } from "./command-line.ts";
-import { createClock, decideBeyondBounds, decideQuickly } from "./quick.ts";
+import { createClock, decideBeyondBounds, decideQuickly, withoutBreadth } from "./quick.ts";
 import type { Case } from "./random-case.ts";
 import { sharings, writeClaims } from "./write-claims.ts";
 
@@ -72,7 +72,7 @@ export async function askEveryEntry(given: Case): Promise<readonly Answer[]> {
   expect(open.map(({ claim }) => claim)).toEqual(listNames("undecided"));
 
   const chosen = names.slice(0, 2);
-  const tested = chosen.map((claim) => ({ claim, verdict: askTesting(model, scenario, claim) }));
+  const tested = chosen.flatMap((claim) => askTesting(model, scenario, claim).map((verdict) => ({ claim, verdict })));
   const checked = await checkAsFile(model, scenario, [], createClock(1));
   const selection = ["--recovers", ...chosen.flatMap((name) => ["--claim", name])];
   const selected = await checkAsFile(model, scenario, selection, createClock(1));
@@ -100,8 +100,7 @@ export function askOtherSearches(given: Case): readonly Answer[] {
   const model = disguise(given);
   const askEarly = (way: string, claims: readonly Claim[], where: Scenario): readonly Answer[] => {
     if (claims.length === 0) return [];
-    const choice = { from: 0, hasWalks: false };
-    const { verdicts } = decideQuickly(withClaims(given, claims), where, choice);
+    const { verdicts } = decideQuickly(withClaims(given, claims), where, withoutBreadth);
     return listAnswers(`decide early, ${way}`, model, verdicts);
   };
   const forDiagrams = model.claims.filter(isForSets);
@@ -136,13 +135,15 @@ function withClaims({ model, scenario }: Case, claims: readonly Claim[]): Model 
   return { ...(scenario.requests > 0 ? model : rest), claims };
 }
 
-function askTesting(model: Model, { nodes, bounds, ...faults }: Scenario, claim: string): VerdictName {
+/** No verdict if the claim was not tested: the function then throws, although the claim holds. */
+function askTesting(model: Model, { nodes, bounds, ...faults }: Scenario, claim: string): readonly VerdictName[] {
   try {
     const { verdicts } = checkAllStates(model, { nodes, bounds, faults, claims: [claim] });
-    return verdicts.find((one) => one.claim === claim)!.verdict;
+    return [verdicts.find((one) => one.claim === claim)!.verdict];
   } catch (error) {
-    if (error instanceof InputError && error.code === "testing-undecided") return "undecided";
-    if (String(error).includes("Violated: ")) return "violated";
+    if (error instanceof InputError && error.code === "testing-undecided")
+      return error.message.startsWith("no verdict on") ? ["undecided"] : [];
+    if (String(error).includes("Violated: ")) return ["violated"];
     throw error;
   }
 }

@@ -8,7 +8,7 @@ import { send, setTimer } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { World } from "../../../../spec/world.ts";
-import { isForSets } from "../../decide/in-sets.ts";
+import { isForSets } from "../../decide/steps/diagrams.ts";
 import {
   calmScenario,
   type Exploration,

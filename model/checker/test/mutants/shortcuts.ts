@@ -438,7 +438,7 @@ export const shortcuts: readonly Shortcut[] = [
     // The graph tests more than the other searches. What it has refuted, they must not trust.
     test: "all-epochs/planner.test.ts",
     weakened: [
-      ["decide/stages/all-epochs.ts", "inquiry.model = refuteEpochs(inquiry.model, error);", "continue;"],
+      ["decide/steps/all-terms.ts", 'if (error.code === "epochs-protocol") inquiry.refuteEpochs(error);', ""],
       ["reduction/epochs/small-raises.ts", "listOpenings(epochs).slice(1, -1)", "[]"],
     ],
   },

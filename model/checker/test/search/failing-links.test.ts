@@ -18,7 +18,7 @@ import type { Model } from "../../../../spec/model.ts";
 import type { View, World } from "../../../../spec/world.ts";
 import { leads } from "../../../../spec/world.ts";
 import { anyModel } from "../../../catalogue/registry.ts";
-import { isForSets } from "../../decide/in-sets.ts";
+import { isForSets } from "../../decide/steps/diagrams.ts";
 import {
   calmScenario,
   type ExploreOptions,

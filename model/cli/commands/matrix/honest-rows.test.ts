@@ -427,13 +427,15 @@ describe("If a model declares epochs", () => {
 });
 
 test("The table, a comparison and JUnit all warn of a bound that has no room for the fault", async () => {
-  // Process 1 hands the lead to process 2, and then sends it a message at every tick.
+  // Process 1 hands the lead to process 2, and then sends it a message at every tick. It counts these without end.
   const beats = `step: ({ self }, state, { type }) => {
     if (self !== 1) return [{ ...state, leads: state.leads || type === "receive" }];
-    return type === "start" ? [state, setTimer("beat")] : [{ ...state, leads: false }, send(2, {}), setTimer("beat")];
+    if (type === "start") return [state, setTimer("beat")];
+    return [{ ...state, leads: false, term: state.term + 1 }, send(2, {}), setTimer("beat")];
   },`;
   const file = save(write("atMostOneLeads(everythingBut())", beats) + untracked);
-  const line = `matrix ${file} --safe --crisis late-messages --late-ticks 4 --bound inflight=3 --expect room.json`;
+  const bounds = "--bound inflight=3 --bound state.term=9";
+  const line = `matrix ${file} --safe --crisis late-messages --late-ticks 4 ${bounds} --expect room.json`;
   const table = await run(`${line} --update`);
   const comparison = await run(`${line} --junit room.xml`);
   expect(comparison.status).toBe(3);

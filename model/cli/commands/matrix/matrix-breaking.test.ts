@@ -67,7 +67,7 @@ describe("matrix --breaking-points", () => {
   test("shows the finished searches after an interruption", async () => {
     const signal = { aborted: false };
     let reads = 0;
-    Object.defineProperty(signal, "aborted", { get: () => ++reads > 150 });
+    Object.defineProperty(signal, "aborted", { get: () => ++reads > 1_500 });
     const { out, status } = await search("lelann", { interruptible: (work) => work(signal) });
     expect(status).toBe(3);
     expect(out).toMatch(/^leader crash +one up to 3 crashes$/m);

@@ -1,11 +1,9 @@
 /** Explores the entries of the matrix, one after the other or in several threads. */
 
 import type { Worker } from "node:worker_threads";
-import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
 import { hasItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
-import { type Facts, isPartOf } from "../../../checker/decide/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
 import { compileFaster } from "../../process/memory.ts";
@@ -19,7 +17,7 @@ import type { PageQuestion } from "../docs-fault.ts";
 import type { BrokenPromise } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
 import type { EntrySource } from "./matrix-source.ts";
-import { type Answered, answerQuestion, type Message, type RowAnswer, type Task } from "./matrix-task.ts";
+import { answerQuestion, type Message, type RowAnswer, type Task } from "./matrix-task.ts";
 
 /** An entry of the matrix, with its results. */
 export interface Gathered {
@@ -145,29 +143,15 @@ interface Gathering {
 
 type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
 
-/**
- * The entry whose facts another one begins with: the calm one, if the other has all its runs. So an answer depends
- * neither on the number of threads nor on their timing. Recorded entries have a fixed plan, and need no facts.
- */
-function findTeacher(entries: readonly Entry[], entry: Entry): Entry | undefined {
-  const first = entries
-    .filter(hasItsFault)
-    .find(({ row, crisis, given }) => row === entry.row && crisis === calm.name && given);
-  return first !== undefined && first !== entry && isPartOf(first.scenario, entry.scenario) ? first : undefined;
-}
-
 async function oneByOne(
   { entries, question, onFound, onBroken }: Gathering,
   terminal: Terminal,
   signal: Signal,
 ): Promise<void> {
-  const learned = new Map<Entry | undefined, Facts | undefined>();
   for (const [index, entry] of entries.entries()) {
     if (signal.aborted) break;
-    const known = learned.get(findTeacher(entries, entry));
-    const search = answerQuestion(entry, { ...question, known }, signal, onBroken);
-    const { answer, facts } = await watched(search, terminal, { what: place(entries, index), patience: 0 });
-    learned.set(entry, facts);
+    const search = answerQuestion(entry, question, signal, onBroken);
+    const answer = await watched(search, terminal, { what: place(entries, index), patience: 0 });
     onFound({ entry, answer });
   }
 }
@@ -195,8 +179,6 @@ async function sideBySide(
     terminal.progress?.(what + progressLine(progress, running.get(index)!, process.memoryUsage.rss(), width));
   };
   const waiting = [...entries];
-  const begun = new Map<Entry | undefined, Promise<Answered>>();
-  const ended = new Set<Entry | undefined>([undefined]);
   const threads = Array.from({ length: Math.min(terminal.processors, entries.length) }, () => {
     const workerData: ThreadData = { stop, ...(source && { source }) };
     const thread = beginThread("matrix-thread", import.meta.url, { workerData, stdout: true });
@@ -206,21 +188,12 @@ async function sideBySide(
   });
   const workThrough = async (thread: Worker): Promise<void> => {
     while (waiting.length > 0 && !look()) {
-      // A thread waits for facts only if every entry that is left needs them.
-      const ready = waiting.findIndex((one) => ended.has(findTeacher(entries, one)));
-      const entry = waiting.splice(Math.max(0, ready), 1)[0]!;
-      const teacher = begun.get(findTeacher(entries, entry));
-      const task = { ...question, index: known.indexOf(entry), known: teacher && (await teacher).facts };
-      if (look()) return;
+      const entry = waiting.shift()!;
       const index = entries.indexOf(entry);
       running.set(index, new Pace());
-      begun.set(
-        entry,
-        asked(thread, task, onBroken, (...told) => show(index, ...told)),
-      );
-      const { answer } = await begun.get(entry)!;
+      const task = { ...question, index: known.indexOf(entry) };
+      const answer = await asked(thread, task, onBroken, (...told) => show(index, ...told));
       running.delete(index);
-      ended.add(entry);
       onFound({ entry, answer });
     }
   };
@@ -233,7 +206,7 @@ async function sideBySide(
   }
 }
 
-/** Rejects if a thread fails. It can do so while it waits for facts, since it loads the protocol meanwhile. */
+/** Rejects if a thread fails. It can do so before it gets a question, since it loads the protocol first. */
 function awaitFailure(thread: Worker): Promise<never> {
   return new Promise((_, reject) => {
     thread.on("error", reject);
@@ -247,11 +220,11 @@ function asked(
   question: Task,
   onBroken: Gathering["onBroken"],
   onProgress: (progress: Progress, seconds: number) => void,
-): Promise<Answered> {
+): Promise<RowAnswer> {
   return new Promise((resolve) => {
     thread.removeAllListeners("message");
     thread.on("message", (message: Message) => {
-      if ("answer" in message) resolve(message);
+      if ("answer" in message) resolve(message.answer);
       else if ("broken" in message) onBroken(message.broken);
       else onProgress(message.progress, message.seconds);
     });

@@ -1,11 +1,10 @@
 /** The work for one entry of the matrix, in any thread. */
 
-import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
 import { changed, type Entry, hasItsFault, hasPartOfItsFault } from "../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../catalogue/missing-fault.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
-import { createFacts, type Facts, usualStatesOfACell } from "../../../checker/decide/index.ts";
+import { createFacts, usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { type Decision, InputError, type Limits, type Progress } from "../../../checker/index.ts";
 import { decideClaims } from "../../../matrix/any-entry.ts";
 import { foundIn } from "../../../matrix/cell-result.ts";
@@ -25,23 +24,16 @@ export interface RowAnswer extends PageAnswer {
   readonly isRestOpen?: boolean;
 }
 
-/** The answer for one entry, and what its searches have learned if other entries begin with that. */
-export interface Answered {
-  readonly answer: RowAnswer;
-  readonly facts?: Facts;
-}
-
 /** What a thread is asked. */
 export interface Task extends PageQuestion {
   readonly index: number;
-  readonly known: Facts | undefined;
 }
 
 /** A message from a thread: its progress with an entry and the seconds since the start, a first bug, or the results. */
 export type Message =
   | { readonly progress: Progress; readonly seconds: number }
   | { readonly broken: BrokenPromise }
-  | Answered;
+  | { readonly answer: RowAnswer };
 
 /** A row that lacks its fault has no answer. Of the faults that are left, it keeps only what counts for the status. */
 export function leaveUnanswered(entry: Entry, answer: RowAnswer): RowAnswer {
@@ -59,24 +51,23 @@ export function* answerQuestion(
   task: Omit<Task, "index">,
   signal: NonNullable<Limits["signal"]>,
   onBroken: (broken: BrokenPromise) => void,
-): Generator<Progress, Answered> {
+): Generator<Progress, RowAnswer> {
   if (hasItsFault(entry)) return yield* searchRow(entry, task, signal, onBroken);
-  if (!hasPartOfItsFault(entry)) return { answer: leaveUnanswered(entry, {}) };
+  if (!hasPartOfItsFault(entry)) return leaveUnanswered(entry, {});
   const { page: _, ...forStatus } = { ...task, recovery: false };
-  const { answer } = yield* searchRow(entry, forStatus, signal, () => undefined);
-  return { answer: leaveUnanswered(entry, answer) };
+  return leaveUnanswered(entry, yield* searchRow(entry, forStatus, signal, () => undefined));
 }
 
 function* searchRow(
   entry: Entry,
-  { known, ...question }: Omit<Task, "index">,
+  question: Omit<Task, "index">,
   signal: NonNullable<Limits["signal"]>,
   onBroken: (broken: BrokenPromise) => void,
-): Generator<Progress, Answered> {
+): Generator<Progress, RowAnswer> {
   const limits = { signal, memory: memoryTaken };
   const limitsOfOne = { ...limits, maxStates: question.mostStates ?? usualStatesOfACell };
   const decide = question.page === undefined ? decideEntry : decideForPage;
-  const facts = createFacts(known);
+  const facts = createFacts();
   const recorded = question.recorded?.get(entry.crisis!);
   let broken: readonly BrokenPromise[] | undefined;
   const onClaims = (own: Decision): void => {
@@ -84,12 +75,11 @@ function* searchRow(
     if (broken.length > 0) onBroken(broken[0]!);
   };
   try {
-    const answer = yield* decide({ ...entry, facts, onClaims, ...(recorded && { recorded }) }, question, limits);
-    return { answer, ...(entry.crisis === calm.name && { facts }) };
+    return yield* decide({ ...entry, facts, onClaims, ...(recorded && { recorded }) }, question, limits);
   } catch (error) {
     if (!(error instanceof InputError) || !isFurther(entry) || question.page?.needsAll === true) throw error;
     broken ??= yield* decideSingly({ ...entry, facts }, limitsOfOne);
-    return { answer: { refusal: error.message.split("\n")[0]!, broken } };
+    return { refusal: error.message.split("\n")[0]!, broken };
   }
 }
 
@@ -99,7 +89,7 @@ function* decideSingly(entry: Entry, limits: Limits): Generator<Progress, readon
   for (const claim of listPromises(entry)) {
     try {
       const model = changed(entry.own!, { claims: [claim] });
-      broken.push(...listBrokenPromises(entry, yield* decideClaims(model, entry, () => limits, { hasOutlook: false })));
+      broken.push(...listBrokenPromises(entry, yield* decideClaims(model, entry, () => limits)));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }

@@ -22,7 +22,7 @@ parentPort!.on("message", ({ index, ...question }: Task) => {
   let due = begun;
   for (;;) {
     const { done, value } = answer.next();
-    if (done === true) return tell(value);
+    if (done === true) return tell({ answer: value });
     const now = performance.now();
     if (now < due) continue;
     due = now + pause;

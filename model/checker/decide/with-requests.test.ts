@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { always, type History, type Model, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, decide } from "../index.ts";
+import { withoutHunt } from "../test/decide/quick.ts";
 
 interface Asking extends Vocabulary {
   readonly State: { readonly term: number; readonly asked: readonly number[] };
@@ -28,34 +29,52 @@ function createModel(kinds: number, mostAsked: number): Model<Asking> {
 }
 
 const alone = { ...calmScenario, nodes: 1 };
-const options = { relativeEpochs: true, maxStates: 200 };
+const options = { maxStates: 200 };
 
-test("with relative epochs, requests are tried in all epochs", () => {
+test("a claim that holds in all epochs is decided there with requests, too, and these may refute it", () => {
   expect(decide(createModel(2, 3), alone, options).verdicts).toMatchObject([
     { verdict: "holds", withRequests: { same: 3 } },
   ]);
   const { verdicts, trial } = decide(createModel(2, 1), alone, options);
   expect(verdicts).toMatchObject([{ verdict: "violated" }]);
-  expect(trial!.refutations).toMatchObject([{ relativeEpochs: true, scenario: { requests: 2 } }]);
+  expect(trial!.refutations).toMatchObject([{ scenario: { requests: 2 } }]);
 });
 
-const withoutWalks = { ...options, choice: { hasWalks: false } };
+test("the search with a request has its own share, however few states the one without has", () => {
+  const model: Model = {
+    protocol: {
+      name: "late",
+      init: () => 0,
+      durable: () => null,
+      leadership: () => ({ leader: null }),
+      timers: () => ({ next: 1 }),
+      step: (_, count, { type }) =>
+        type === "start" || count === 1_000 ? [count] : [Number(count) + 1, setTimer("next")],
+    },
+    requests: () => ["go"],
+    claims: [always("early", ({ processes }) => processes[0]!.state !== 999)],
+  };
+  const { states, verdicts } = decide(model, alone, { budget: { ...withoutHunt, first: 100 } });
+  expect([states, verdicts[0]!.verdict]).toEqual([1, "violated"]);
+});
+
+const searchesAlone = { ...options, budget: withoutHunt };
 
 test("a search with more requests that would not end still finds what is near", () => {
   const model = createModel(40, 1);
   const twice = sometimes<Asking>("twice", ({ processes }) => processes[0]!.state?.asked.length === 2);
-  const { verdicts } = decide({ ...model, claims: [...model.claims, twice] }, alone, withoutWalks);
+  const { verdicts } = decide({ ...model, claims: [...model.claims, twice] }, alone, searchesAlone);
   expect(verdicts).toMatchObject([
     { verdict: "violated", steps: 2 },
     { verdict: "holds", steps: 2 },
   ]);
 });
 
-test("what lies beyond that search is left to the walks", { tags: ["long", "gate"] }, () => {
-  const { verdicts, trial } = decide(createModel(40, 2), alone, options);
+test("what lies beyond that search is left to the hunt", { tags: ["long", "gate"] }, () => {
+  const { verdicts, trial } = decide(createModel(40, 2), alone, { ...options, budget: { moves: 5_000 } });
   expect(verdicts).toMatchObject([{ verdict: "violated" }]);
   expect(trial!.refutations).toMatchObject([{ strategy: "walk" }]);
-  expect(decide(createModel(40, 2), alone, withoutWalks).requests).toEqual({ explored: 1, tried: 2 });
+  expect(decide(createModel(40, 2), alone, searchesAlone).requests).toEqual({ explored: 1, tried: 3 });
 });
 
 test("the real epochs are used if requests make a history variable forget", () => {
@@ -71,7 +90,7 @@ test("the real epochs are used if requests make a history variable forget", () =
   const claims = [
     always<Asking, readonly number[]>("one term", (world) => new Set(world.history).size < 2, { history }),
   ];
-  expect(decide({ ...model, claims }, alone, withoutWalks).verdicts).toMatchObject([{ verdict: "violated" }]);
+  expect(decide({ ...model, claims }, alone, searchesAlone).verdicts).toMatchObject([{ verdict: "violated" }]);
 });
 
 test("what was not seen is undecided if the search with requests does not end", () => {

@@ -4,6 +4,7 @@ import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabu
 import forgottenVote from "../../../bench/checker/elections/forgotten-vote.ts";
 import preVote from "../../../bench/checker/elections/prevote-transfer.ts";
 import { calmScenario, type Decision, decide, deciding, explore, judge } from "../../index.ts";
+import { withoutHunt } from "../../test/decide/quick.ts";
 
 interface Turns extends Vocabulary {
   readonly State: { readonly vote: { readonly term: number } };
@@ -27,14 +28,16 @@ function createModel(handover: number, badTerm = -1): Model<Turns> {
 const two = { ...calmScenario, nodes: 2 };
 const bound = "state.vote.term";
 
-function decideWith(model: Model<Turns>, statesUntilFailover?: number, crashes = 1): Decision {
-  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover };
-  return decide(model, { ...two, crashes }, { maxStates: 30, choice });
+/** The far searches of a cell of the matrix, after very short others. */
+const far = { work: 10_000, whole: 10_000_000, inSets: 10_000_000 };
+
+function decideWith(model: Model<Turns>, crashes = 1, budget: object = far): Decision {
+  return decide(model, { ...two, crashes }, { maxStates: 30, effort: "glance", budget: { ...withoutHunt, ...budget } });
 }
 
 describe("Bounds that the checker chooses", { tags: "long" }, () => {
   test.each([0, 1])("rise until a leader is replaced, and give no pass: %i crashes", (crashes) => {
-    const decision = decideWith(createModel(8), 10_000_000, crashes);
+    const decision = decideWith(createModel(8), crashes);
     expect(decision.verdicts).toMatchObject([{ verdict: "holds within bounds", bounds: { [bound]: 8 } }]);
     expect(judge(decision).outcome).toBe("open");
     const { states } = explore(createModel(8), { ...two, crashes, bounds: { [bound]: 8 } });
@@ -44,8 +47,11 @@ describe("Bounds that the checker chooses", { tags: "long" }, () => {
   test("decide no claim about infinite runs, also beside another claim", () => {
     const model = createModel(2);
     const claims = [...model.claims, recoverable<Turns>("any", () => true)];
-    const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 2_000 };
-    const { verdicts } = decide({ ...model, claims }, { ...two, crashes: 1 }, { maxStates: 2_000, choice });
+    const { verdicts } = decide(
+      { ...model, claims },
+      { ...two, crashes: 1 },
+      { maxStates: 2_000, budget: withoutHunt },
+    );
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds within bounds", "undecided"]);
   });
 
@@ -58,30 +64,30 @@ describe("Bounds that the checker chooses", { tags: "long" }, () => {
       processes.some(({ state }) => state?.vote.term === term),
     );
     const claims = [{ ...model.claims[0]!, witness }];
-    const choice = { goesOnAtLimit: true, statesUntilFailover: 10_000_000 };
-    const { verdicts } = decide({ ...model, claims }, { ...two, crashes: 1 }, { maxStates: 300, choice });
+    const { verdicts } = decide(
+      { ...model, claims },
+      { ...two, crashes: 1 },
+      { maxStates: 300, effort: "glance", budget: far },
+    );
     expect(verdicts).toMatchObject([{ verdict }, { claim: "late", verdict: "holds" }]);
   });
 
   test("find a violation on the way", () => {
-    expect(decideWith(createModel(8, 8), 10_000_000).verdicts).toMatchObject([
-      { verdict: "violated", bounds: { [bound]: 8 } },
-    ]);
+    expect(decideWith(createModel(8, 8)).verdicts).toMatchObject([{ verdict: "violated", bounds: { [bound]: 8 } }]);
   });
 
   test.each([
-    ["the work is not enough", 8, 100],
-    ["no leader is ever replaced", Number.POSITIVE_INFINITY, 10_000_000],
-    ["the caller has not asked for them", 2, undefined],
-  ])("decide nothing if %s", (_, handover, states) => {
-    expect(decideWith(createModel(handover), states).verdicts).toMatchObject([{ verdict: "undecided" }]);
+    ["the work is not enough", 8, {}],
+    ["no leader is ever replaced", Number.POSITIVE_INFINITY, far],
+  ])("decide nothing if %s", (_, handover, budget) => {
+    expect(decideWith(createModel(handover), 1, budget).verdicts).toMatchObject([{ verdict: "undecided" }]);
   });
 });
 
 test("A user who accepts the chosen bounds keeps the verdict", { tags: "long" }, () => {
   const faults = { crashes: 1, network: "unordered" } as const;
-  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 10_000_000 };
-  const options = { maxStates: 1_000, triesRequests: false, choice };
+  const budget = { ...withoutHunt, plain: 1_000, further: 1_000, graph: 1_000 };
+  const options = { effort: "cell", triesRequests: false, budget } as const;
   const chosen = decide(preVote, { ...calmScenario, ...faults }, options);
   const { bounds, states } = chosen.covered!;
   const accepted = decide(preVote, { ...calmScenario, ...faults, bounds }, options);
@@ -92,7 +98,7 @@ test("A user who accepts the chosen bounds keeps the verdict", { tags: "long" },
 test("With a fault, the searches go far beyond the first changes of leader", { tags: "long" }, () => {
   const early = always("early", ({ processes }) => processes.every(({ leadership }) => leadership.epoch! < 30));
   const model = { ...forgottenVote, claims: [early] } as unknown as Model;
-  const options = { triesRequests: false, choice: { hasWalks: false } };
+  const options = { triesRequests: false, budget: withoutHunt };
   expect(decide(model, { ...calmScenario, crashes: 1 }, options).verdicts).toMatchObject([{ verdict: "violated" }]);
 });
 
@@ -150,7 +156,7 @@ describe("If bounds that let a leader be replaced leave too many states,", { tag
     return { ...model, requests: () => ["chat"], protocol: { ...model.protocol, step } };
   }
   const scenario = { ...two, crashes: 1, requests: 1, network: "unordered" } as const;
-  const options = { maxStates: 2_000, choice: { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 2_000 } };
+  const options = { maxStates: 2_000, budget: { ...withoutHunt, work: 2 } };
 
   test("the messages in flight are bounded, too, and the verdict names both bounds", () => {
     const model = createChatty(14);

@@ -1,0 +1,107 @@
+/**
+ * The share of each step. It follows from the caller's effort and limit alone, and never from what another step has seen.
+ *
+ * Work is counted from transitions, new cells and operations on diagrams, in about the milliseconds that they take. So a
+ * result is the same on a busy machine.
+ */
+import { mostStatesInSets } from "../explore/diagrams.ts";
+import { type Limits, usualMostStates } from "../state-space/limits.ts";
+
+/**
+ * - `check`: a single question. `maxStates` limits every search
+ * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
+ * - `glance`: the same, but no search goes beyond it
+ */
+export type Effort = "check" | "cell" | "glance";
+
+export interface Budget {
+  /** The states of the first search, and of one in a scenario that no verdict needs. */
+  readonly first: number;
+  /** The states of the second search with the real epochs. */
+  readonly plain: number;
+  /** The states of any other search that may have no end. */
+  readonly further: number;
+  /** The work of such a search, once something is seen to grow. A long counter may still have an end. */
+  readonly workDespiteGrowth: number;
+  /** The states of a search that seems to have an end. */
+  readonly whole: number;
+  /** The states of a graph: one for all terms, or one for infinite runs within bounds. */
+  readonly graph: number;
+  /** The states of a search on diagrams. */
+  readonly inSets: number;
+  /** The work of a far search within bounds; 0 if there is none. */
+  readonly work: number;
+  /** The work of diagrams without further bounds; 0 if they are not used. */
+  readonly patience: number;
+  /** The moves of the first hunt, for each scenario. */
+  readonly moves: number;
+  /** The moves of the long hunt, for all scenarios together. */
+  readonly longMoves: number;
+}
+
+/** The default of `--max-states` in `matrix` and `docs`. */
+export const usualStatesOfACell = 100_000;
+
+/** Under a low limit, a hunt gets this many moves for each state. A single fair run takes a few thousand. */
+const movesForAState = 20;
+
+const ofCheck: Budget = {
+  first: 30_000,
+  plain: 1_500_000,
+  further: 1_500_000,
+  workDespiteGrowth: 2_500,
+  whole: usualMostStates,
+  graph: 2_000_000,
+  inSets: mostStatesInSets,
+  work: 10_000,
+  patience: 180_000,
+  moves: 20_000,
+  longMoves: 1_000_000,
+};
+
+/** How many times the usual work of a cell is wanted. Below 1, no search goes beyond the limit on states. */
+export function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
+  return maxStates / usualStatesOfACell;
+}
+
+/** The shares of all steps. */
+export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
+  if (effort === "check") return maxStates === undefined ? ofCheck : limitCheck(maxStates);
+  const states = maxStates ?? usualStatesOfACell;
+  const times = states / usualStatesOfACell;
+  const glance: Budget = {
+    first: Math.min(ofCheck.first, states),
+    plain: states,
+    further: states,
+    workDespiteGrowth: 2_500 * Math.max(1, times),
+    whole: states,
+    graph: states,
+    inSets: states,
+    work: 0,
+    patience: 0,
+    moves: Math.min(10_000, movesForAState * states),
+    longMoves: Math.max(states, Math.min(usualStatesOfACell, movesForAState * states)),
+  };
+  if (effort === "glance" || times < 1) return glance;
+  const work = 10_000 * times;
+  const whole = Math.min(usualMostStates, 100 * states);
+  return { ...glance, whole, graph: 20 * states, inSets: mostStatesInSets, work, patience: work };
+}
+
+/** The caller's limit ends a search, so work hardly does. */
+function limitCheck(states: number): Budget {
+  return {
+    first: Math.min(ofCheck.first, states),
+    plain: Math.min(ofCheck.plain, states),
+    further: Math.min(ofCheck.further, states),
+    workDespiteGrowth: Math.max(ofCheck.workDespiteGrowth, states / 100),
+    whole: states,
+    graph: states,
+    inSets: states,
+    work: Math.max(ofCheck.work, states / 1_000),
+    // Diagrams read the limit only after a whole round, so they would ignore a low one.
+    patience: states < ofCheck.first ? 0 : Number.POSITIVE_INFINITY,
+    moves: Math.min(ofCheck.moves, movesForAState * states),
+    longMoves: Math.min(ofCheck.longMoves, Math.max(states, ofCheck.moves), movesForAState * states),
+  };
+}

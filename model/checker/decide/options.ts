@@ -1,0 +1,137 @@
+/** The options of the pipeline. */
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Budget, Effort } from "./budget.ts";
+import type { EpochGraphs } from "./epoch-graphs.ts";
+import type { Facts } from "./facts.ts";
+import type { OpenFault } from "./open-fault.ts";
+
+/** The options of {@link decide}. With one that names a search, such as `strategy` or `symmetry`, only that one runs. */
+export interface DecideOptions extends ExploreOptions {
+  /** Whether what holds within the bounds is also tried beyond them; `false` by default. */
+  readonly testsBounds?: boolean;
+  /** Whether requests are tried if the model declares some and the scenario has none; `true` by default. */
+  readonly triesRequests?: boolean;
+  /** Whether a pause is also tried at several times its length; `false` by default. */
+  readonly triesLongPause?: boolean;
+  /** Whether some random runs have four or five processes, if the scenario has three; `false` by default. */
+  readonly triesMoreProcesses?: boolean;
+  /**
+   * Other shares for some steps. Tests turn the hunt off or shorten the first search, since these hide faults of the others.
+   *
+   * @internal
+   */
+  readonly budget?: Partial<Budget> | undefined;
+  /**
+   * Whether a dead end, and a failover within the given bounds, are looked for; `true` by default.
+   *
+   * @internal
+   */
+  readonly findsDeadEnd?: boolean;
+  /**
+   * What has held in an earlier decision. These claims get the same bounds again.
+   *
+   * @internal
+   */
+  readonly recorded?: HeldWithin | undefined;
+  /**
+   * The fault whose other lengths are tried, too.
+   *
+   * @internal
+   */
+  readonly fault?: OpenFault | undefined;
+  /**
+   * Whether the claims are those of recovery. They are one question, which a single violation answers.
+   *
+   * @internal
+   */
+  readonly isRecovery?: boolean;
+  /**
+   * Whether a long run that misses a claim is worth a report. By default it is for every claim.
+   *
+   * @internal
+   */
+  readonly reportsLongRun?: ((claim: string) => boolean) | undefined;
+  /**
+   * The claim whose violation is the worst answer. No further search begins after it.
+   *
+   * @internal
+   */
+  readonly worst?: string | undefined;
+  /**
+   * How far the searches go; `check` by default.
+   *
+   * @internal
+   */
+  readonly effort?: Effort | undefined;
+  /**
+   * Reads a clock that counts only if a search takes several times as long as its counted work, as with a very slow
+   * reducer. Without it, such a search would get far more time than it is meant to.
+   *
+   * @internal
+   */
+  readonly lastResort?: (() => number) | undefined;
+  /**
+   * The graphs in all epochs that this decision shares with others about the same protocol. By default it has its own.
+   *
+   * @internal
+   */
+  readonly graphs?: EpochGraphs | undefined;
+  /**
+   * The same for what walks have seen.
+   *
+   * @internal
+   */
+  readonly facts?: Facts | undefined;
+}
+
+/** The names of some claims, and the bounds of the checker's choice within which they have held. */
+export interface HeldWithin {
+  readonly claims: readonly string[];
+  readonly bounds: Scenario["bounds"];
+}
+
+/** The keys that {@link DecideOptions} adds. */
+export const decideKeys: readonly (keyof DecideOptions)[] = [
+  "testsBounds",
+  "triesRequests",
+  "triesLongPause",
+  "triesMoreProcesses",
+  "budget",
+  "findsDeadEnd",
+  "recorded",
+  "fault",
+  "isRecovery",
+  "reportsLongRun",
+  "worst",
+  "effort",
+  "lastResort",
+  "graphs",
+  "facts",
+];
+
+/** Whether an option chooses a search, or stores its states. */
+export function namesSearch(options: ExploreOptions): boolean {
+  const { strategy, symmetry, relativeEpochs, reduction, profile, checkpoints, resume, disk } = options;
+  const isReduced = [symmetry, relativeEpochs, reduction, profile].some(Boolean);
+  return isReduced || (strategy ?? checkpoints ?? resume ?? disk) !== undefined;
+}
+
+/** The options that every search of a decision has. */
+const sharedKeys = [
+  "parameters",
+  "fairness",
+  "staysAfter",
+  "examples",
+  "traces",
+  "endAtViolation",
+  "signal",
+  "memory",
+  "maxCells",
+  "generate",
+] as const;
+
+/** Those options that apply to every search. */
+export function share(options: ExploreOptions): Pick<ExploreOptions, (typeof sharedKeys)[number]> {
+  return Object.fromEntries(sharedKeys.flatMap((key) => (options[key] === undefined ? [] : [[key, options[key]]])));
+}

@@ -1,0 +1,78 @@
+/**
+ * The scenarios of a decision. Each claim is a question in each of them, and all are listed before any search.
+ *
+ * A bug may need a request or a longer fault that the user has not asked for. So harder scenarios follow the given one,
+ * like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a violation counts.
+ */
+import type { Model } from "../../../spec/model.ts";
+import type { Exploration } from "../explore/result.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
+import { findForeign } from "../semantics/foreign.ts";
+import { ProtocolCache } from "../semantics/protocol-cache.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import { type OpenFault, openFault } from "./open-fault.ts";
+import type { DecideOptions } from "./options.ts";
+
+/** A scenario in which the claims are asked. */
+export interface Rung {
+  readonly change: "none" | "requests" | "longer fault" | "more processes";
+  readonly scenario: Scenario;
+  readonly isRequired: boolean;
+  /** The rung with one request fewer. A claim is searched here only once that has an answer. */
+  readonly milder?: Rung;
+}
+
+/** The most requests in one run. */
+export const mostRequests = 3;
+
+/** The fault whose other lengths are tried. */
+export function findFault({ missedTicks }: Scenario, { fault, triesLongPause }: DecideOptions): OpenFault | undefined {
+  return triesLongPause === true && missedTicks > 0 ? openFault("missedTicks", missedTicks) : fault;
+}
+
+/** Whether some process can get a request. */
+export function hasRequests(
+  model: Model,
+  { scenario, parameters }: Pick<Exploration, "scenario" | "parameters">,
+): boolean {
+  if (model.requests === undefined) return false;
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
+  const protocol = new ProtocolCache(model, configurations);
+  return configurations.some(({ processes }, i) =>
+    processes.some((_, position) => protocol.requests(i, position).length > 0),
+  );
+}
+
+/** The given scenario, and the harder ones. */
+export function listRungs(model: Model, scenario: Scenario, options: DecideOptions): readonly [Rung, ...Rung[]] {
+  const given: Rung = { change: "none", scenario, isRequired: true };
+  // A seed must give the same walks here as in the command `walks`.
+  if (options.strategy === "walk") return [given];
+
+  const parameters = options.parameters ?? model.parameters ?? null;
+  const lacksRequests = scenario.requests === 0 || options.isRecovery === true;
+  const addsRequests = lacksRequests && options.triesRequests !== false && hasRequests(model, { scenario, parameters });
+  const asked: Rung[] = [];
+  for (let requests = scenario.requests + 1; addsRequests && requests <= mostRequests; requests++) {
+    const milder = asked.at(-1) ?? given;
+    asked.push({ change: "requests", scenario: { ...scenario, requests }, isRequired: requests === 1, milder });
+  }
+
+  const { budget = "missedTicks", longer = [] } = findFault(scenario, options) ?? {};
+  const { requests } = (asked[0] ?? given).scenario;
+  const long = longer.filter((ticks) => ticks > (scenario[budget] ?? 0));
+  // Links are given for one number of processes, and a program may be written for one.
+  const mayGrow = scenario.nodes === 3 && scenario.links === null && findForeign(model.protocol) === undefined;
+  const sizes = options.triesMoreProcesses === true && mayGrow ? [4, 5] : [];
+  const add = (change: Rung["change"], fields: Partial<Scenario>): Rung => ({
+    change,
+    scenario: { ...scenario, requests, ...fields },
+    isRequired: false,
+  });
+  return [
+    given,
+    ...asked,
+    ...long.map((ticks) => add("longer fault", { [budget]: ticks })),
+    ...sizes.map((nodes) => add("more processes", { nodes })),
+  ];
+}

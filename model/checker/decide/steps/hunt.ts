@@ -1,0 +1,167 @@
+/** The steps that take random runs. If they find nothing, that proves nothing. */
+import { type Claim, isClaimed, isLiveness } from "../../../../spec/claim.ts";
+import { identifyClaim } from "../../../../spec/titles.ts";
+import { noStepThrows, StepError } from "../../explore/exception.ts";
+import { failedParts } from "../../explore/failed-parts.ts";
+import type { Exploration, Verdict } from "../../explore/result.ts";
+import { isClaimedIn } from "../../explore/tested.ts";
+import { type Ground, hunt, type Prey } from "../../hunt/index.ts";
+import { configurationsOf } from "../../semantics/check-model.ts";
+import { findForeign } from "../../semantics/foreign.ts";
+import { circumstances, type Scenario } from "../../semantics/scenario.ts";
+import type { Trace } from "../../semantics/trace-types.ts";
+import type { Progress } from "../../state-space/limits.ts";
+import { hasRoot } from "../../state-space/state-space.ts";
+import { withFairness } from "../epoch-graphs.ts";
+import { areAlike } from "../facts.ts";
+import type { Inquiry } from "../inquiry.ts";
+import type { Rung } from "../questions.ts";
+
+/** A step of another program takes about as long as this many moves, or this many if it must repeat the whole run. */
+const costOfAProgram = { usual: 20, withoutStates: 200 } as const;
+
+/** A few runs on every rung. Most bugs end here. */
+export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
+  const grounds = listGrounds(inquiry, inquiry.rungs);
+  // A fair end makes a run about twice as long.
+  const shares = grounds.map(({ claims }) => (claims.some(isLiveness) ? 2 : 1));
+  yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
+}
+
+/** Many runs for the questions that a pass needs, and that no quick search has answered. */
+export function* huntLonger(inquiry: Inquiry): Generator<Progress, void> {
+  const { rungs, budget, findings, options } = inquiry;
+  const isWorth = ({ name, kind }: Claim): boolean =>
+    kind !== "sometimes" && findings.list(name, "suspect").length === 0;
+  const required = rungs.filter((rung) => rung.isRequired && inquiry.listOpen(rung).some(isWorth));
+  // Default bounds mostly give an answer, and the runs only test them.
+  const isTest = required.every((rung) => inquiry.listUnanswered(rung).filter(isWorth).length === 0);
+  // The claims of recovery are one question, and a long run has answered it.
+  const isSuspected = options.isRecovery === true && !inquiry.claims.filter(isLiveness).every(isWorth);
+  const moves = budget.longMoves / (isTest || isSuspected ? 10 : 1);
+  yield* takeRuns(inquiry, listGrounds(inquiry, required, isWorth), moves, 2);
+}
+
+function listGrounds(
+  inquiry: Inquiry,
+  rungs: readonly Rung[],
+  isWanted: (claim: Claim) => boolean = () => true,
+): readonly Ground[] {
+  const { model, options } = inquiry;
+  return rungs.flatMap((rung): readonly Ground[] => {
+    // The rung with the most requests has the runs of those between.
+    if (!rung.isRequired && rungs.some(({ milder }) => milder === rung)) return [];
+    const scenario = inquiry.reach(rung);
+    const isOptional = rung.change === "more processes";
+    const fits = (claim: Claim): boolean =>
+      claim.kind === "sometimes"
+        ? rung.change === "none" || rung.change === "requests"
+        : !isOptional || isClaimed(claim, circumstances(scenario, model));
+    const open = inquiry.listOpen(rung).filter(isWanted).filter(fits);
+    const claims = open.map((claim) => withFairness(claim, { options, scenario }));
+    return claims.length === 0 ? [] : [{ scenario, claims, isOptional }];
+  });
+}
+
+function* takeRuns(
+  inquiry: Inquiry,
+  grounds: readonly Ground[],
+  most: number,
+  seed: number,
+): Generator<Progress, void> {
+  const { model, parameters, options, given, findings } = inquiry;
+  // The hunt knows only the initial states of the protocol.
+  if (grounds.length === 0 || most === 0 || hasRoot(model)) return;
+  const program = findForeign(model.protocol);
+  const cost = program === undefined ? 1 : program.setsState ? costOfAProgram.usual : costOfAProgram.withoutStates;
+  const { signal, memory } = options;
+  const limits = { moves: Math.ceil(most / cost), ...(signal && { signal }), ...(memory && { memory }) };
+  const found = yield* hunt({ model, parameters, grounds, least: inquiry.reach(given), seed, ...limits });
+  for (const prey of found) findings.add({ rung: given, search: describePrey(inquiry, prey), scope: "narrow" });
+  const caught = found.flatMap((prey) => (prey.kind === "catch" && prey.claim.kind !== "sometimes" ? [prey] : []));
+  yield* shorten(inquiry, caught);
+}
+
+/** Looks breadth first for shorter runs: in the given scenario, and then in those that the runs have needed. */
+function* shorten(inquiry: Inquiry, caught: readonly (Prey & { kind: "catch" })[]): Generator<Progress, void> {
+  const { given, budget, findings } = inquiry;
+  const usual = inquiry.reach(given);
+  const scenarios = [usual, ...caught.map(({ scenario }) => scenario)].filter(
+    (scenario, i, all) => scenario.nodes === usual.nodes && !all.slice(0, i).some((one) => areAlike(one, scenario)),
+  );
+  for (const scenario of scenarios) {
+    const isLong = ({ name }: Claim): boolean =>
+      findings.list(name, "run").length === 1 &&
+      (scenario !== usual || findings.findAnswer(name, given)?.kind !== "all") &&
+      caught.some((prey) => prey.claim.name === name && (scenario === usual || areAlike(prey.scenario, scenario)));
+    const claims = inquiry.claims.filter(isLong).map(({ witness: _, ...claim }) => claim);
+    if (claims.length === 0 || inquiry.isInterrupted) continue;
+    const maxStates = claims.some(isLiveness) ? Math.min(budget.further, 200_000) : budget.further;
+    const limits = { scenario, work: budget.workDespiteGrowth, isAnnounced: areAlike(scenario, given.scenario) };
+    inquiry.addRuns(yield* inquiry.explore({ rung: given, claims }, { maxStates, endAtViolation: false }, limits));
+  }
+}
+
+/**
+ * A finding of the hunt as the result of a search.
+ *
+ * @throws StepError if it is a run to an exception
+ */
+function describePrey(inquiry: Inquiry, prey: Prey): Exploration {
+  const { model, parameters, options } = inquiry;
+  const { scenario, trace } = prey;
+  const steps = trace.steps.length;
+  const show = (verdict: Verdict): Exploration => describeRun(inquiry, scenario, trace, verdict);
+  if (prey.kind === "exception") {
+    const about = { claim: noStepThrows, kind: "always", claimed: true, under: [] } as const;
+    throw new StepError(prey.message, show({ ...about, verdict: "violated", steps, trace, decidedBy: "walks" }));
+  }
+  const { claim } = prey;
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
+  const claimed = isClaimedIn(claim, { scenario, configurations }, model);
+  const about = { ...identifyClaim(claim), kind: claim.kind, claimed, under: claim.under };
+  if (prey.kind === "suspect")
+    return show({ ...about, verdict: "undecided", longWalk: { trace, steps: prey.steps, scenario } });
+
+  const run = { ...about, steps, trace, decidedBy: "walks" } as const;
+  if (claim.kind !== "sometimes") {
+    const details = {
+      ...failedParts(model, scenario, claim, trace),
+      ...(prey.liveness && { liveness: prey.liveness }),
+    };
+    return inquiry.fitBounds(show({ ...run, verdict: "violated", ...details }));
+  }
+  const { trace: _, ...withoutTrace } = run;
+  const search = inquiry.fitBounds(show({ ...run, verdict: "holds" }));
+  return options.examples === true ? search : { ...search, verdicts: [{ ...withoutTrace, verdict: "holds" }] };
+}
+
+/** The counts are those of the one run. */
+function describeRun({ model, parameters }: Inquiry, scenario: Scenario, trace: Trace, verdict: Verdict): Exploration {
+  const steps = trace.steps.length;
+  return {
+    algorithm: model.protocol.name,
+    scenario,
+    parameters,
+    symmetry: false,
+    relativeEpochs: trace.epochsRise !== undefined,
+    reduction: false,
+    strategy: "walk",
+    workers: 1,
+    states: steps + 1,
+    initial: 1,
+    transitions: steps,
+    generated: steps + 1,
+    depth: steps,
+    levels: steps + 1,
+    cut: 0,
+    terminal: 0,
+    cells: 0,
+    localStates: 0,
+    messages: 0,
+    reducerCalls: 0,
+    exhaustive: false,
+    stopped: "walks",
+    verdicts: [verdict],
+  };
+}
