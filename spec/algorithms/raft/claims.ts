@@ -93,18 +93,16 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
  * Raft only guarantees one leader per term, and needs no more: a deposed leader may not know yet
  * that it is deposed. If the logs differ, a leader can be deposed although nothing goes wrong: a
  * candidate whose log is behind wins a term, while a third process that refused it already stands
- * for the next one. So the claim excludes such clusters.
+ * for the next one. So the claim excludes such clusters, and is not made with requests, which change a log.
  */
 export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
   "at most one leads",
-  (world) =>
-    world.processes.filter(leads).length <= 1 ||
-    world.faults.requests > 0 ||
-    !logsEndAlike(world.processes[0]!.cluster),
+  (world) => world.processes.filter(leads).length <= 1 || !logsEndAlike(world.processes[0]!.cluster),
   {
     words: "At most one process leads at any time, provided that all logs start equally up to date and never change.",
     formula: "(∀p, q: log₀(p) = log₀(q)) ⇒ □ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
     under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
+    withoutRequests: true,
     needs: { words: "logs that are equally up to date", isMet: logsEndAlike },
     witness: somebodyLeads,
     relativeEpochs: true,
@@ -128,7 +126,7 @@ function votersOf({ process, state }: View<Raft>, given: readonly Vote[]): reado
   return given.filter(({ term, candidate }) => term === state?.term && candidate === process).map(({ voter }) => voter);
 }
 
-/** Whether all initial logs ended at the same position, and have not changed. */
+/** Whether all initial logs ended at the same position. */
 function logsEndAlike({ processes, parameters }: Configuration<Raft>): boolean {
   const ends = processes.map((process) => parameters.log[process] ?? emptyLog);
   return ends.every(({ term, index }) => term === ends[0]?.term && index === ends[0].index);
