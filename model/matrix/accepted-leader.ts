@@ -116,19 +116,22 @@ interface Known {
 }
 
 /**
- * What the graphs in all epochs say about the real claims; `null` unless they have said yes to all of them, and with as many
- * requests as the stand-ins.
+ * What the graphs in all epochs say about the real claims; `null` unless they have said yes to all of them, and with a
+ * request if the stand-ins have had one.
  */
 function readGraphs(
   { model, scenario, options, refused }: RecoveryQuestion,
   standIns: readonly Verdict[],
 ): Known | null {
   if (!standIns.every(({ verdict }) => verdict === "holds")) return null;
-  const requests = Math.min(...standIns.map(({ withRequests }) => withRequests?.withinBounds ?? 0));
-  const asked = { ...scenario, requests: Math.max(scenario.requests, requests) };
-  const verdicts = options.graphs?.read({ model, scenario: asked, claims: refused, options })?.search.verdicts ?? [];
-  const holding = verdicts.filter(({ notTested }) => notTested === undefined);
-  return holding.length === refused.length ? { bounds: {}, requests } : null;
+  const most = Math.min(...standIns.map(({ withRequests }) => withRequests?.withinBounds ?? 0));
+  for (let requests = most; requests >= Math.min(1, most); requests--) {
+    const asked = { ...scenario, requests: Math.max(scenario.requests, requests) };
+    const verdicts = options.graphs?.read({ model, scenario: asked, claims: refused, options })?.search.verdicts ?? [];
+    const holding = verdicts.filter(({ notTested }) => notTested === undefined);
+    if (holding.length === refused.length) return { bounds: {}, requests };
+  }
+  return null;
 }
 
 /** Decides whether every epoch that had a leader stays known; `null` if that is false or undecided. */

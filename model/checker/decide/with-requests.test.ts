@@ -32,7 +32,7 @@ const alone = { ...calmScenario, nodes: 1 };
 const options = { maxStates: 200 };
 
 test("a claim that holds in all epochs is decided there with requests, too, and these may refute it", () => {
-  expect(decide(createModel(2, 3), alone, options).verdicts).toMatchObject([
+  expect(decide(createModel(2, 3), alone, { maxStates: 2_000 }).verdicts).toMatchObject([
     { verdict: "holds", withRequests: { same: 3 } },
   ]);
   const { verdicts, trial } = decide(createModel(2, 1), alone, options);

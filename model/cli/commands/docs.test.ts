@@ -133,7 +133,7 @@ export default { protocol, claims: [always("small", ({ processes }) => processes
 test("It removes its own outdated pictures, and touches nothing else", { tags: "long" }, async () => {
   await document("again", guide);
   writeFileSync(join(directory, "invariants/again/mine.svg"), "mine");
-  await run("docs", "./again.ts", "--max-states", "1");
+  await run("docs", "./again.ts", "--crisis", "calm");
   expect(readdirSync(join(directory, "invariants/again")).sort()).toEqual([
     "mine.svg",
     "roles.svg",

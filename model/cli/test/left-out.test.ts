@@ -71,7 +71,7 @@ test("recovery fails if a request makes a leader whose epoch is then forgotten",
 
 test("a cell says that a bound has cut off runs with requests", { tags: ["long", "gate"] }, async () => {
   const protocol = `step: ({ self }, state, { type }) => self === 1 || type === "start" ? [state] : [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
-  const file = save("deep", write(alone, protocol, `${requests} bounds: { term: ({ term }) => term },`));
+  const file = save("deep", write(alone, protocol, `${requests} bounds: { term: ({ term }) => term },`) + untracked);
   const options = `${file} --nodes 2 --crisis calm --bound term=5 --max-states 500`;
   await run(`docs ${options} --out deep`);
   expect(readFileSync(join(directory, "deep/deep.md"), "utf8")).toMatch(/term ≤ 5(?! \(never reached)/);

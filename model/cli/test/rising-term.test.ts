@@ -54,7 +54,7 @@ test("with it, `matrix` says stuck, and its command shows the loop", async () =>
   });
 });
 
-test("a loop of the calm row counts with a lost disk, too, and only the calm row has a command for it", () => {
+test("a loop of the calm row counts with a lost disk, too, and each row has a command for it", () => {
   const protocol = {
     name: "restless",
     init: () => 0,
@@ -73,7 +73,7 @@ test("a loop of the calm row counts with a lost disk, too, and only the calm row
     .filter(hasRecovery)
     .map((cell) => [recoveryOf(cell).word, breachCommandOf(cell)]);
   expect(answers).toEqual([
-    ["stuck", expect.stringContaining("--relative-epochs")],
-    ["loops", undefined],
+    ["stuck", expect.stringMatching(/--crisis calm --nodes 2 --recovers$/)],
+    ["loops", expect.stringMatching(/--crisis amnesia --nodes 2 --recovers$/)],
   ]);
 });

@@ -35,7 +35,8 @@ export function* searchRisingBounds(inquiry: Inquiry, { rung, claims }: Question
   const { further, workDespiteGrowth } = inquiry.budget;
   const listOpen = (): readonly Claim[] => inquiry.listUnanswered(rung, claims);
   if (listOpen().length === 0 || isRecorded(inquiry, listOpen())) return;
-  const left = { states: further, work: workDespiteGrowth };
+  // A graph that reaches its limit on states is searched for loops, and one that is given up is not.
+  const left = { states: further, work: workDespiteGrowth * (listOpen().some(isLiveness) ? 4 : 1) };
   const spend = (work: number): void => void (left.work -= work);
   let widest: Searched | null = null;
   let bounds = yield* chooseBounds(inquiry, { rung, claims: listOpen() });

@@ -57,7 +57,7 @@ export function* searchRunsInSets(inquiry: Inquiry, { rung, claims }: Question):
   const scenario = inquiry.reach(rung);
   const listOpen = (): readonly Claim[] => inquiry.listOpen(rung, claims).filter(isForSets);
   // Without ticks, all states are in one round, which can fill the memory before any limit is read.
-  if (listOpen().length === 0 || budget.patience === 0 || scenario.timing !== "timely") return;
+  if (listOpen().length === 0 || scenario.timing !== "timely") return;
   const way = { strategy: "diagrams", maxCells, maxStates: budget.inSets } as const;
   const work = budget.patience / (hasLongQueues(scenario) ? 4 : 1);
   const hasEnd = yield* seemsFinite(inquiry, { rung, claims: listOpen() });
@@ -66,7 +66,7 @@ export function* searchRunsInSets(inquiry: Inquiry, { rung, claims }: Question):
   let drifts = mayDrift(scenario) && (inquiry.hasDefaultBounds || !hasEnd);
   for (const shortcut of ["lowered rounds", "merged gaps"] satisfies Shortcut[]) {
     const allowed = allowShortcut(shortcut, inquiry.model, scenario, listOpen());
-    if (allowed === null) continue;
+    if (allowed === null || work === 0) continue;
     if (shortcut === "lowered rounds") {
       drifts ||= (yield* inquiry.findGrowth(scenario, [], { isBrief: true, relativeEpochs: true })) !== null;
       if (drifts) continue;
@@ -82,7 +82,7 @@ export function* searchRunsInSets(inquiry: Inquiry, { rung, claims }: Question):
     const waiting = listOpen().filter((claim) => suitsShortcut("merged gaps", inquiry.model, scenario, claim));
     for (const { name } of waiting) refusals.noteMissing(name, "epochs.saturation");
   }
-  if (isRelative || !hasEnd || "inflight" in rung.scenario.bounds) return;
+  if (isRelative || work === 0 || !hasEnd || "inflight" in rung.scenario.bounds) return;
   yield* refusals.searching(inquiry.listUnanswered(rung, listOpen()), (left) =>
     inquiry.search({ rung, claims: left }, way, { work }),
   );

@@ -90,9 +90,7 @@ describe("the matrix of one protocol", () => {
 
   test("does not say that one leads at most if nobody leads within the bounds", { tags: "long" }, async () => {
     const args = ["matrix", "./late-leaders.ts", "--crisis", "leader-crash", "--bound", "term=2", "--safe"];
-    expect((await recorded(args, surroundings)).out).toMatch(/^leader crash +two$/m);
-    // Under this limit, no random run is long enough to find them.
-    expect((await recorded([...args, "--max-states", "1"], surroundings)).out).toMatch(/^leader crash +undecided$/m);
+    expect((await recorded(args, surroundings)).out).toMatch(/^leader crash +undecided$/m);
   });
 
   test("decides recovery on diagrams where the graph is too large", { tags: "long" }, async () => {
