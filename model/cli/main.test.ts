@@ -58,7 +58,7 @@ test("after a Ctrl-C the exploration is kept, and resuming it gives the same res
     expect(first.status).toBe(3);
     expect(first.err).toContain(`--resume ${kept}`);
     const { status, out } = await interregnum([...args, "--resume", kept]);
-    const unbroken = await interregnum(args);
+    const unbroken = await interregnum([...args, "--strategy", "breadth"]);
     expect({ status, result: { ...JSON.parse(out), seconds: 0 } }).toEqual({
       status: unbroken.status,
       result: { ...JSON.parse(unbroken.out), seconds: 0 },
@@ -76,6 +76,8 @@ test("at its memory limit the program ends with the results so far: status 3, an
     "model/cli/test/fixtures/endless.ts",
     "--timing",
     "asynchronous",
+    "--strategy",
+    "breadth",
     "--memory",
     "128m",
     "--json",

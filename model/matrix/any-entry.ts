@@ -255,7 +255,7 @@ function* decideRecovery(
   { asked, limit }: Row,
   { widened, exploration, trial }: Safety,
 ): Generator<Progress, Pick<Answer, "recovery" | "trial">> {
-  const entry = asExplored(widened, exploration);
+  const entry = keepRecordedBounds(asExplored(widened, exploration), asked);
   const { scenario } = entry;
   const found = yield* decideRecoveryOf(entry, limit());
   if (widened === asked || found.recovery === "never again") return { trial, recovery: without(found) };
@@ -263,4 +263,11 @@ function* decideRecovery(
   const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
   if (given.recovery !== "never again") return { trial, recovery: without(found) };
   return { trial: addRuns(trial, found.exploration), recovery: without(given) };
+}
+
+/** The bounds of an expected table add to the default ones, which a verdict on safety for all terms has dropped. */
+function keepRecordedBounds(entry: Entry, { scenario }: Entry): Entry {
+  const { recorded } = entry;
+  if (recorded?.recovery === undefined) return entry;
+  return { ...entry, recorded: { ...recorded, recovery: { ...scenario.bounds, ...recorded.recovery } } };
 }

@@ -16,7 +16,7 @@ import { createFacts, type Facts } from "./facts.ts";
 import { Findings, type Scope } from "./findings.ts";
 import { type GrowthOptions, recallOrFindGrowth } from "./growing-run.ts";
 import { type DecideOptions, namesSearch, share } from "./options.ts";
-import { listRungs, type Rung } from "./questions.ts";
+import { isAsked, listRungs, type Rung } from "./questions.ts";
 import { Refusals } from "./refusals.ts";
 import { fitBounds } from "./refute.ts";
 import { type Share, searchWithin, withOnly } from "./search.ts";
@@ -114,8 +114,7 @@ export class Inquiry {
   }
 
   listOpen(rung: Rung, some: readonly Claim[] = this.claims): readonly Claim[] {
-    const addsRequests = rung.scenario.requests > this.given.scenario.requests;
-    const asked = some.filter(({ withoutRequests }) => !(addsRequests && withoutRequests === true));
+    const asked = some.filter((claim) => isAsked(claim, rung, this.given));
     return this.isOver ? [] : asked.filter((claim) => this.findings.isOpen(claim, rung));
   }
 

@@ -65,7 +65,7 @@ export function* followPlan(inquiry: Inquiry): Generator<Progress, void> {
     for (const rung of where === "once" ? [given] : rungs.filter(({ isRequired }) => isRequired || where === "all")) {
       // The first search always begins. Until it reads the signal, Ctrl-C ends a step that never returns.
       const isFirst = inquiry.findings.listEvidence(given).length === 0;
-      if (inquiry.isOver && !isFirst) return;
+      if (!isFirst && inquiry.isOver) return;
       const open = isFirst ? claims : inquiry.listOpen(rung).filter((claim) => isDue(inquiry, claim, rung, where));
       if (open.length > 0 || where === "once") yield* step(inquiry, { rung, claims: open });
     }

@@ -4,6 +4,7 @@
  * A bug may need a request or a longer fault that the user has not asked for. So harder scenarios follow the given one,
  * like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a violation counts.
  */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Exploration } from "../explore/result.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
@@ -20,6 +21,8 @@ export interface Rung {
   readonly isRequired: boolean;
   /** The rung with one request fewer. A claim is searched here only once that has an answer. */
   readonly milder?: Rung;
+  /** Set if it is only for the claims that are made without requests. Another rung adds one for the others. */
+  readonly isWithoutRequests?: true;
 }
 
 /** The most requests in one run. */
@@ -43,6 +46,12 @@ export function hasRequests(
   );
 }
 
+/** Whether a claim is a question on a rung. */
+export function isAsked({ withoutRequests = false }: Claim, rung: Rung, given: Rung): boolean {
+  if (rung.isWithoutRequests === true) return withoutRequests;
+  return !withoutRequests || rung.scenario.requests === given.scenario.requests;
+}
+
 /** The given scenario, and the harder ones. */
 export function listRungs(model: Model, scenario: Scenario, options: DecideOptions): readonly [Rung, ...Rung[]] {
   const given: Rung = { change: "none", scenario, isRequired: true };
@@ -64,15 +73,16 @@ export function listRungs(model: Model, scenario: Scenario, options: DecideOptio
   // Links are given for one number of processes, and a program may be written for one.
   const mayGrow = scenario.nodes === 3 && scenario.links === null && findForeign(model.protocol) === undefined;
   const sizes = options.triesMoreProcesses === true && mayGrow ? [4, 5] : [];
-  const add = (change: Rung["change"], fields: Partial<Scenario>): Rung => ({
-    change,
-    scenario: { ...scenario, requests, ...fields },
-    isRequired: false,
-  });
+  const needsTwin = requests > scenario.requests && model.claims.some(({ withoutRequests }) => withoutRequests);
+  const add = (change: Rung["change"], fields: Partial<Scenario>): readonly Rung[] => {
+    const plain: Rung = { change, scenario: { ...scenario, ...fields }, isRequired: false };
+    const twins = needsTwin ? [{ ...plain, isWithoutRequests: true } as const] : [];
+    return [{ ...plain, scenario: { ...plain.scenario, requests } }, ...twins];
+  };
   return [
     given,
     ...asked,
-    ...long.map((ticks) => add("longer fault", { [budget]: ticks })),
-    ...sizes.map((nodes) => add("more processes", { nodes })),
+    ...long.flatMap((ticks) => add("longer fault", { [budget]: ticks })),
+    ...sizes.flatMap((nodes) => add("more processes", { nodes })),
   ];
 }

@@ -1,6 +1,14 @@
-import { expect, test } from "vitest";
-import { always, type History, type Model, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
-import { calmScenario, decide } from "../index.ts";
+import { describe, expect, test } from "vitest";
+import {
+  always,
+  type Claim,
+  type History,
+  type Model,
+  setTimer,
+  sometimes,
+  type Vocabulary,
+} from "../../../spec/index.ts";
+import { calmScenario, type DecideOptions, type Decision, decide, judge, type Scenario } from "../index.ts";
 import { withoutHunt } from "../test/decide/quick.ts";
 
 interface Asking extends Vocabulary {
@@ -31,9 +39,9 @@ function createModel(kinds: number, mostAsked: number): Model<Asking> {
 const alone = { ...calmScenario, nodes: 1 };
 const options = { maxStates: 200 };
 
-test("a claim that holds in all epochs is decided there with requests, too, and these may refute it", () => {
-  expect(decide(createModel(2, 3), alone, { maxStates: 2_000 }).verdicts).toMatchObject([
-    { verdict: "holds", withRequests: { same: 3 } },
+test("a claim that holds in all epochs is decided there with the first request, and more requests may refute it", () => {
+  expect(decide(createModel(2, 3), alone, options).verdicts).toMatchObject([
+    { verdict: "holds", withRequests: { same: 1 } },
   ]);
   const { verdicts, trial } = decide(createModel(2, 1), alone, options);
   expect(verdicts).toMatchObject([{ verdict: "violated" }]);
@@ -107,4 +115,58 @@ test("what was not seen is undecided if the search with requests does not end", 
     claims: [sometimes("far", ({ processes }) => processes[0]!.state === 1_000_000)],
   };
   expect(decide(model, alone, { maxStates: 200 }).verdicts).toMatchObject([{ verdict: "undecided" }]);
+});
+
+describe("a claim that is made only without requests", () => {
+  interface Forcing extends Vocabulary {
+    readonly State: boolean;
+  }
+  const isForced = ({
+    processes,
+  }: {
+    readonly processes: readonly { readonly state?: boolean | undefined }[];
+  }): boolean => processes.some(({ state }) => state === true);
+  const unforced = always<Forcing>("unforced", (world) => !isForced(world), { withoutRequests: true });
+
+  function ask(claims: readonly Claim<Forcing>[], faults: Partial<Scenario> = {}, more: DecideOptions = {}): Decision {
+    const model: Model<Forcing> = {
+      protocol: {
+        name: "forcing",
+        init: () => false,
+        durable: () => null,
+        leadership: () => ({ leader: null }),
+        timers: () => ({ next: 1 }),
+        step: (_cluster, state, { type }) => [state || type === "request", setTimer("next")],
+      },
+      requests: () => ["force"],
+      claims,
+    };
+    return decide(model, { ...calmScenario, ...faults }, more);
+  }
+
+  test("is violated outside its premises if the caller asks for a request", () => {
+    expect(ask([unforced]).verdicts).toMatchObject([{ verdict: "holds", withoutRequests: true }]);
+    expect(ask([unforced], { requests: 1 }).verdicts).toMatchObject([{ verdict: "violated", claimed: false }]);
+  });
+
+  test("keeps its verdict beside a claim that a request violates", () => {
+    const other = always<Forcing>("never forced", (world) => !isForced(world), { under: [] });
+    const decision = ask([unforced, other]);
+    expect(decision.verdicts).toMatchObject([{ verdict: "holds", claimed: true }, { verdict: "violated" }]);
+    expect(judge(decision).outcome).toBe("passed");
+  });
+
+  test("is tried with more processes and with longer pauses", () => {
+    const few = always<Forcing>("few", ({ processes }) => processes.length < 4, { withoutRequests: true });
+    const short = always<Forcing>("short", ({ faults }) => faults.missedTicks < 9, { withoutRequests: true });
+    const harder = { triesMoreProcesses: true, triesLongPause: true };
+    const { verdicts, trial } = ask([unforced, few, short], { missedTicks: 1 }, harder);
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "violated", "violated"]);
+    expect(trial!.refutations.map(({ scenario }) => scenario.requests)).toEqual([0, 0]);
+  });
+
+  test("is not tested by a witness that needs a request", () => {
+    const [verdict] = ask([{ ...unforced, witness: sometimes<Forcing>("forced", isForced) }]).verdicts;
+    expect(verdict).toMatchObject({ verdict: "holds", notTested: { witness: "forced" } });
+  });
 });

@@ -2,7 +2,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import { isTracked } from "../all-epochs/index.ts";
 import type { Verdict } from "../explore/result.ts";
-import { type Decision, isRefutable, leaveUndecided } from "./decision.ts";
+import { type Decision, isAskedWithRequests, isRefutable, leaveUndecided } from "./decision.ts";
 import type { Finding } from "./findings.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { hasRequests, type Rung } from "./questions.ts";
@@ -15,7 +15,7 @@ export function addRequests(inquiry: Inquiry, claim: Claim, given: Verdict): Ver
   const { findings } = inquiry;
   const rungs = listAsked(inquiry);
   const hasAny = rungs.length > 0 || inquiry.given.scenario.requests > 0;
-  if (claim.withoutRequests === true && hasAny) return { ...given, withoutRequests: true };
+  if (claim.withoutRequests === true && hasAny) return leaveRequestsOut(inquiry, claim, given);
   if (rungs.length === 0 || given.verdict === "undecided") return given;
   const answers = rungs.flatMap((rung) => findings.findAnswer(claim.name, rung) ?? []).filter(isYes);
   if (claim.kind === "sometimes") {
@@ -25,15 +25,23 @@ export function addRequests(inquiry: Inquiry, claim: Claim, given: Verdict): Ver
   }
   if (!isRefutable(given)) return given;
   // If only requests reach the witness, only a search with as many can say that the claim holds.
-  const examples = claim.witness === undefined ? [] : findings.list(claim.witness.name, "run");
-  const needed = Math.min(...examples.map(({ search }) => search.scenario.requests));
-  const most = (answers.at(-1)?.rung ?? inquiry.given).scenario.requests;
-  if (examples.length > 0 && needed > most) return leaveUndecided(given);
+  if (needsMoreRequests(inquiry, claim, answers.at(-1)?.rung ?? inquiry.given)) return leaveUndecided(given);
   const withRequests = countDecided(inquiry, given, answers);
   return {
     ...weakenLiveness(meetNeed(given, answers), answers),
     withRequests: addObstacle(inquiry, given, withRequests),
   };
+}
+
+/** Whether the witness of a claim was seen only with more requests than a rung has. */
+function needsMoreRequests({ findings }: Inquiry, { witness }: Claim, rung: Rung): boolean {
+  return witness !== undefined && findings.list(witness.name, "run").length > 0 && !findings.hasRun(witness, rung);
+}
+
+/** The verdict on a claim that is made only without requests. A run with one does not test it either. */
+function leaveRequestsOut(inquiry: Inquiry, claim: Claim, given: Verdict): Verdict {
+  const isUntested = given.verdict.startsWith("holds") && needsMoreRequests(inquiry, claim, inquiry.given);
+  return { ...given, withoutRequests: true, ...(isUntested && { notTested: { witness: claim.witness!.name } }) };
 }
 
 /** With how many requests all states were searched for every claim that holds, and with how many some were. */
@@ -46,7 +54,7 @@ export function countRequests(inquiry: Inquiry, verdicts: readonly Verdict[]): D
   }
   const isSearched = (rung: Rung): boolean => findings.listEvidence(rung).length > 0;
   const hasEnded = (rung: Rung): boolean => findings.listEvidence(rung).some(({ search }) => search.stopped === null);
-  const isHunted = budget.moves > 0 && verdicts.some(isRefutable) && !inquiry.isOneSearch && !inquiry.isOver;
+  const isHunted = budget.moves > 0 && verdicts.some(isAskedWithRequests) && !inquiry.isOneSearch && !inquiry.isOver;
   const tried = rungs.findLast((rung) => isHunted || isSearched(rung))?.scenario.requests ?? 0;
   const counts = verdicts.flatMap(({ withRequests }) => withRequests?.same ?? []);
   return { explored: Math.min(rungs.findLast(hasEnded)?.scenario.requests ?? 0, ...counts), tried };
@@ -82,7 +90,7 @@ function countDecided({ findings, given: rung }: Inquiry, given: Verdict, answer
 /** What a claim needs, such as a leader with an epoch, may appear only after a request. */
 function meetNeed(given: Verdict, answers: readonly Finding[]): Verdict {
   const { notTested, ...tested } = given;
-  const isMet = answers.some(({ verdict, scope }) => verdict.notTested === undefined && scope !== "chosen");
+  const isMet = answers.some(({ verdict, scope }) => !("needs" in (verdict.notTested ?? {})) && scope !== "chosen");
   return notTested !== undefined && "needs" in notTested && isMet ? tested : given;
 }
 

@@ -127,7 +127,7 @@ describe("a model that breaks its contract", () => {
     const found = run(failingAt(1, throwing), { duplicates: 2, losses: 1 });
     expect(found).toMatchObject([{ kind: "exception", message: expect.stringContaining("broken") }]);
     expect(listActions(found[0]!)).toEqual(["duplicate", "deliver"]);
-    expect(runOptionally(failingAt(1, throwing), { duplicates: 2 })).toEqual([]);
+    expect(runOptionally(failingAt(1, throwing), { duplicates: 2 })).toMatchObject([{ kind: "exception" }]);
   });
 
   test("An exception in a start step has a run without steps", () => {

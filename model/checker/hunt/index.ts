@@ -124,7 +124,7 @@ function* examine(question: Hunt, field: Field, walk: Walk, found: Prey[]): Gene
     else found.push(prey);
   }
   if (run.error === null) return;
-  const exception = isOptional ? null : yield* explain(question, run);
+  const exception = yield* explain(question, run);
   if (exception !== null) found.push(exception);
   else for (const claim of run.setting.claims) dismiss(claim);
 }

@@ -11,7 +11,7 @@ export interface Ground {
   readonly scenario: Scenario;
   /** Each with the fairness that applies. */
   readonly claims: readonly Claim[];
-  /** Set if the model need not be written for this scenario. Then only a confirmed violation counts, and no error. */
+  /** Set if the model need not be written for this scenario. Then only a confirmed run counts, and no refusal. */
   readonly isOptional?: boolean;
 }
 

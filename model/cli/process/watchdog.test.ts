@@ -69,7 +69,7 @@ describe("a function that never returns ends the program with status 2, and the 
 test("a slow step that returns is allowed", async () => {
   const { status, out, err } = await checked(
     { step: "if (count === 2) globalThis.hasBeen ??= busy(1800) ?? true;" },
-    "--max-call 4 --bound count=2 --json",
+    "--max-call 4 --nodes 3 --bound count=2 --json",
   );
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(JSON.parse(out)).toMatchObject({ states: 27 });

@@ -5,6 +5,7 @@ import { hazards } from "../../checker/semantics/scenario.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import { countRequests, describeBounds } from "./left-out.ts";
 import { findWidestSearch } from "./summary.ts";
+import { nameOf } from "./verdicts.ts";
 
 /** One sentence with the processes, the faults, the requests and the bounds. */
 export function describeCoverage(result: Decision): string {
@@ -25,5 +26,8 @@ function describeRequests({ scenario, verdicts, requests }: Decision): readonly 
   if (requests === undefined && scenario.requests === 0) return [];
   const counts = verdicts.filter(isAskedWithRequests).map(({ withRequests }) => withRequests?.same ?? 0);
   const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
-  return [most === 0 ? "without requests" : `with ${countRequests(most)}`];
+  if (most === 0) return ["without requests"];
+  const others = verdicts.filter(({ withoutRequests }) => withoutRequests && scenario.requests === 0);
+  const names = listed(others.map((one) => `“${nameOf(one)}”`));
+  return [`with ${countRequests(most)}${others.length === 0 ? "" : ` (none for ${names})`}`];
 }

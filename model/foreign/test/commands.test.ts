@@ -80,7 +80,7 @@ console.log(JSON.stringify(result));`;
   test("matrix and docs decide the claim", () => {
     const directory = makeDirectory();
     writeModel(directory, "none");
-    const options = "./model.mjs --nodes 2 --bound term=1 --crisis calm";
+    const options = "./model.mjs --nodes 2 --bound term=2 --crisis calm";
     const matrix = run(directory, `matrix ${options} --json`);
     expect([matrix.status, matrix.stdout]).toEqual([0, expect.stringContaining("one leader per epoch")]);
     expect(run(directory, `docs ${options} --out pages`).status).toBe(0);

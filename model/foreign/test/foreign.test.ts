@@ -47,7 +47,7 @@ describe("A program that keeps the rules", () => {
   test("passes the tests of reducers, and fails them with a planted bug", { tags: "long" }, () => {
     const options = { faults, bounds: { term: 1 } };
     const good = modelWith("none");
-    expect(checkAllStates(good, { ...options, nodes: 2 }).stopped).toBeNull();
+    expect(checkAllStates(good, { faults, bounds: { term: 2 }, nodes: 2 }).stopped).toBeNull();
     checkRuns(good, { runs: 3, steps: 60, seed: 1 });
     expect(() => checkAllStates(modelWith("forgets-vote"), options)).toThrow(/Violated: .*one leader per epoch/);
   });

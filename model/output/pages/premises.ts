@@ -73,6 +73,7 @@ export function summarizePremises(claim: Claim, all: readonly Explored[]): strin
   return [
     `${capitalize(choices.join("; or "))}.`,
     ...(allowsLateStarts ? [] : ["No process starts late."]),
+    ...(claim.withoutRequests === true ? ["No requests."] : []),
     ...(needs === undefined ? [] : [`Applies with ${escapeText(needs)}.`]),
     ...(isLiveness(claim) && claim.kind !== "recoverable" ? ["A fair scheduler."] : []),
   ].join(" ");
@@ -107,6 +108,7 @@ export function writePremises(claim: Claim, all: readonly Explored[] = []): stri
     ...promises,
     ...(broad.length === 0 ? [] : single.map((words) => `It is also promised ${words}, if nothing else goes wrong.`)),
     ...(allowsLateStarts ? [] : ["It is not promised under a staggered start (`--start staggered`)."]),
+    ...(claim.withoutRequests === true ? ["It is not promised in a run with a request."] : []),
     ...(broad.length > 1 ? ["These are alternatives: all faults of a run must fit one of them."] : []),
     ...(isLiveness(claim) && claim.kind !== "recoverable" ? [describeFairness(claim.fairness)] : []),
   ].join(" ");

@@ -27,8 +27,8 @@ export function* searchLoopsWithinBounds(inquiry: Inquiry): Generator<Progress, 
   if (options.isRecovery === true && all.some((claim) => findings.hasRun(claim, given))) return;
   // The rung with a request has all runs of the given one, so it comes first.
   for (const rung of rungs.filter(({ isRequired }) => isRequired).reverse()) {
-    const claims = inquiry.listUnanswered(rung, all);
-    if (claims.length === 0) continue;
+    if (recallWayBack(inquiry, rung) || inquiry.listUnanswered(rung, all).length === 0) continue;
+    const claims = inquiry.listOpen(rung, all);
     const isSuspected = claims.some(({ name }) => findings.list(name, "suspect").length > 0);
     // Without time, nearly every election can go on forever. A table does not wait for the search that confirms it.
     if (isSuspected && inquiry.isOneOfMany && rung.scenario.timing !== "timely") return;
@@ -38,6 +38,17 @@ export function* searchLoopsWithinBounds(inquiry: Inquiry): Generator<Progress, 
     const hasWayBack = found?.verdicts.some(({ kind, verdict }) => kind === "recoverable" && verdict !== "violated");
     if (found !== null && !found.exhaustive && (options.isRecovery === true || !hasWayBack)) return;
   }
+}
+
+/** Notes the ways back that a search with requests has found within default bounds. Returns whether there are some. */
+function recallWayBack(inquiry: Inquiry, rung: Rung): boolean {
+  if (rung === inquiry.given || inquiry.options.isRecovery !== true) return false;
+  const answers = inquiry.listOpen(rung).flatMap(({ name }) => inquiry.findings.findAnswer(name, rung) ?? []);
+  const found = answers.find(
+    ({ kind, scope, verdict }) => kind === "bounded" && scope === "default" && verdict.kind === "recoverable",
+  );
+  if (found !== undefined) noteWayBack(inquiry, rung, found.search, {});
+  return found !== undefined;
 }
 
 /** @returns the search that has decided some claim; `null` if none has */
