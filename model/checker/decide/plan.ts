@@ -10,7 +10,7 @@ import { examineEpochs, extendAllTerms, recallAllTerms, searchAllTerms } from ".
 import { glance, searchFirstLevels, searchIfFinite, searchIfGrowing, searchWhole } from "./steps/breadth.ts";
 import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
-import { searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
+import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
 import { huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
@@ -23,6 +23,7 @@ const usualPlan: Plan = [
   [recallAllTerms, "required"],
   // 1. A fixed number of states. Small models end here, with shortest counterexamples.
   [searchFirstLevels, "required"],
+  [glanceAtDiagrams, "required"],
   // 2. Random runs on all rungs.
   [huntBriefly, "once"],
   // 3. More states, if short walks see nothing grow.

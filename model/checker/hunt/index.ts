@@ -37,6 +37,9 @@ export type { Ground, Hunt, Prey } from "./question.ts";
 /** A claim is given up on a ground after so many findings that the checker has not confirmed. */
 const mostDismissals = 3;
 
+/** An optional ground gets this share of the moves of any other. */
+export const optionalShare: number = 1 / 4;
+
 /** The hunt yields after this many moves. */
 const movesAtOnce = 2_000;
 
@@ -66,7 +69,7 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
       const walk = takeWalk(field.setting, field.rare, new Dice(choosingBy(seed, index)));
       const { run, missed } = walk;
       const work = run.moves.length + run.nodes.length;
-      field.moves += work;
+      field.moves += work / (field.isOptional ? optionalShare : 1);
       moves += work;
       const progress = { states: moves, transitions: moves, depth: run.moves.length, frontier: 0 };
       if (run.error !== null || run.watch.decided.size + missed.length > 0) {

@@ -28,10 +28,19 @@ export function isBehindBreadth({ states, frontier }: Progress, work: number): b
   return !isEarly && states < Math.min(statesPerMillisecond * work, usualMostStates);
 }
 
+/** Diagrams often see millions of states in less time than the first hunt takes. A table has no such questions. */
+export function* glanceAtDiagrams(inquiry: Inquiry, question: Question): Generator<Progress, void> {
+  if (!inquiry.isOneOfMany) yield* tryDiagrams(inquiry, question, Math.min(grace, inquiry.budget.patience));
+}
+
 /** An early turn where diagrams mostly win: by levels without time, and in rounds with many processes. */
-export function* tryDiagrams(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+export function* tryDiagrams(
+  inquiry: Inquiry,
+  { rung, claims }: Question,
+  patience: number = inquiry.budget.patience,
+): Generator<Progress, void> {
   const { scenario } = rung;
-  const { inSets, patience } = inquiry.budget;
+  const { inSets } = inquiry.budget;
   const open = inquiry.listUnanswered(rung, claims);
   const isLarge = scenario.nodes > 3 || scenario.timing === "asynchronous";
   if (!isLarge || patience === 0 || open.length === 0 || open.some(isLiveness) || "spread" in scenario.bounds) return;

@@ -5,7 +5,7 @@ import { noStepThrows, StepError } from "../../explore/exception.ts";
 import { failedParts } from "../../explore/failed-parts.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { isClaimedIn } from "../../explore/tested.ts";
-import { type Ground, hunt, type Prey } from "../../hunt/index.ts";
+import { type Ground, hunt, optionalShare, type Prey } from "../../hunt/index.ts";
 import { configurationsOf } from "../../semantics/check-model.ts";
 import { findForeign } from "../../semantics/foreign.ts";
 import { circumstances, type Scenario } from "../../semantics/scenario.ts";
@@ -24,7 +24,9 @@ const costOfAProgram = { usual: 20, withoutStates: 200 } as const;
 export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
   const grounds = listGrounds(inquiry, inquiry.rungs);
   // A fair end makes a run about twice as long.
-  const shares = grounds.map(({ claims }) => (claims.some(isLiveness) ? 2 : 1));
+  const shares = grounds.map(
+    ({ claims, isOptional }) => (claims.some(isLiveness) ? 2 : 1) * (isOptional ? optionalShare : 1),
+  );
   yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
 }
 
