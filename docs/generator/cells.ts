@@ -2,7 +2,7 @@
 
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
-import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { pinned, pinnedRecoveries, pinnedRequests } from "../../model/catalogue/pins.ts";
 import { describeProved } from "../../model/cli/report/proved.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
 import { formatMark, toneOf } from "../../model/matrix/marks.ts";
@@ -15,7 +15,7 @@ import { findTitle } from "./invariants/subjects.ts";
 import { rowsInOrder } from "./order.ts";
 import { withPart } from "./parts.ts";
 
-const map = mapOf(pinned, pinnedRecoveries);
+const map = mapOf(pinned, pinnedRecoveries, pinnedRequests);
 
 /** The cell of a row under a crisis. */
 export function findCell(row: string, crisis: string): MapCell {

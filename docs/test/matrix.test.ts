@@ -49,7 +49,7 @@ function expectPinnedRecoveries(part: string): void {
   const entries = entriesOfTheMatrix.filter(isLeftToCommand);
   expect(entries).not.toEqual([]);
   for (const entry of entries) {
-    const { answer } = answers.get(entriesOfTheMatrix.indexOf(entry))!;
+    const { requested: _, ...answer } = answers.get(entriesOfTheMatrix.indexOf(entry))!.answer;
     const cell = foundIn([{ entry, answer }])[0]!;
     expect(recoveryPinOf(cell, cell.recovery!), entry.id).toEqual(pinnedRecoveries[entry.id]);
   }

@@ -82,3 +82,10 @@ export function needsRuns(safety: readonly Pick<Verdict, "claim" | "verdict">[])
   const isViolated = ({ name }: Claim): boolean => safety.find(({ claim }) => claim === name)?.verdict === "violated";
   return isViolated(atMostOneLeads()) && !isViolated(epochsTellLeadersApart());
 }
+
+/** The claims about how many lead, as questions. They promise nothing, not even that somebody leads. */
+export function questionsOnLeaders(): readonly Claim[] {
+  return leadersClaims().map((claim) =>
+    claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } },
+  );
+}

@@ -18,11 +18,27 @@ export interface RecoveryPin extends Pick<Pin, "states" | "cut" | "verdicts"> {
   readonly stepsToTwo?: number;
 }
 
+/** What the runs with requests add to a cell: see `with-requests.ts` of the matrix. */
+export interface RequestsPin {
+  /** The verdicts on how many can lead. */
+  readonly verdicts: Readonly<Record<string, string>>;
+  /** The answer, unless the cell recovers with requests and without. */
+  readonly recovery?: {
+    readonly word: "recovers" | "loops" | "stuck" | "refused" | "undecided";
+    readonly isWithinBounds: boolean;
+    readonly outlook?: "can recover" | "may loop";
+    readonly because: string | null;
+  };
+}
+
 /** The file of {@link pinned}. */
 export const pinnedFile: string = join(packageRoot(), "model/catalogue/pinned.json");
 
 /** The file of {@link pinnedRecoveries}. */
 export const recoveriesFile: string = join(packageRoot(), "model/catalogue/recoveries.json");
+
+/** The file of {@link pinnedRequests}. */
+export const requestsFile: string = join(packageRoot(), "model/catalogue/requests.json");
 
 /** The file of {@link heldInAllEpochs}. */
 export const allEpochsFile: string = join(packageRoot(), "model/catalogue/all-epochs.json");
@@ -32,6 +48,9 @@ export const pinned: Readonly<Record<string, Pin>> = JSON.parse(readFileSync(pin
 
 /** Whether each entry of the matrix recovers, by its id. */
 export const pinnedRecoveries: Readonly<Record<string, RecoveryPin>> = JSON.parse(readFileSync(recoveriesFile, "utf8"));
+
+/** What requests add to the cells whose models have some, by their ids. */
+export const pinnedRequests: Readonly<Record<string, RequestsPin>> = JSON.parse(readFileSync(requestsFile, "utf8"));
 
 /** The claims that hold in the graph for all epochs, by the id of a cell whose own search has bounds. */
 export const heldInAllEpochs: Readonly<Record<string, readonly string[]>> = JSON.parse(

@@ -22,9 +22,14 @@ export function isProvedIn(
 
 const aboutLeaders = [atMostOneLeads().name, oneLeaderPerEpoch().name];
 
-/** The strongest claim about the number of leaders that is proved for a cell of the matrix, if there is one. */
-export function findProvedClaim(entry: Entry): string | undefined {
-  return aboutLeaders.find((claim) => isProvedIn(claim, entry));
+/**
+ * The strongest claim about the number of leaders that is proved for a cell of the matrix, if there is one.
+ *
+ * @param addsRequests - whether the cell also has runs with requests, which some proofs leave out
+ */
+export function findProvedClaim(entry: Entry, addsRequests = false): string | undefined {
+  const scenario = addsRequests ? { ...entry.scenario, requests: 1 } : entry.scenario;
+  return aboutLeaders.find((claim) => isProvedIn(claim, { ...entry, scenario }));
 }
 
 /** Several times the states of the largest cell. A changed reducer may have far more, and is then undecided. */

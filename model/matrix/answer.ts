@@ -1,5 +1,6 @@
 /** The results for an entry of the matrix, as plain data that can be sent to a thread or stored in a file. */
-import type { Entry, Evidence } from "../catalogue/entry.ts";
+import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
+import { questionsOnLeaders } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, type RecoveryEvidence } from "../catalogue/recoveries.ts";
 import type { Decision, Exploration, Verdict } from "../checker/index.ts";
 import type { Trial } from "./trial.ts";
@@ -10,6 +11,8 @@ export interface Answer {
   readonly recovery?: Omit<RecoveryEvidence, "entry">;
   /** What else decides how many can lead; absent if nothing does. */
   readonly trial?: Trial;
+  /** Of a built-in cell whose model has requests: its answer as that of a user's protocol. */
+  readonly requested?: Answer;
   /** The results for the claims of a user's own protocol. */
   readonly own?: Decision;
   /** Set if late messages or a fast clock were not seen to replace a leader, even with more ticks. */
@@ -23,8 +26,25 @@ export function evidenceIn({ safety }: Answer, entry: Entry): Evidence | undefin
   return safety && { entry: asExplored(entry, safety.exploration), ...safety };
 }
 
-/** The evidence on whether an entry recovers, with the entry as it was explored for this. */
-export function recoveryEvidenceIn({ recovery }: Answer, entry: Entry): RecoveryEvidence | undefined {
+/** A built-in cell as that of a user's protocol: without its bounds, its reductions and its own claims. */
+export function asAnyEntry({ id, algorithm, title, row, crisis, scenario, parameters, model }: Entry): Entry {
+  const asked = changed(model, { claims: questionsOnLeaders() });
+  return {
+    id,
+    algorithm,
+    title,
+    row,
+    crisis,
+    parameters,
+    scenario: { ...scenario, bounds: {} },
+    given: [],
+    model: asked,
+  };
+}
+
+/** The evidence on whether an entry recovers, with the entry as it was explored for this. That with requests comes first. */
+export function recoveryEvidenceIn({ recovery, requested }: Answer, entry: Entry): RecoveryEvidence | undefined {
+  if (requested?.recovery !== undefined) return recoveryEvidenceIn(requested, asAnyEntry(entry));
   return recovery && { entry: asExplored(lookedAtForRecovery(entry), recovery.exploration), ...recovery };
 }
 
@@ -41,8 +61,9 @@ export function asWhole({ trial, ...first }: Decision): Exploration {
 }
 
 /** An entry with the bounds that the checker has chosen for a verdict, so that a command finds the same run at once. */
-export function withBoundsOf(entry: Entry, { bounds }: Pick<Verdict, "bounds">): Entry {
-  if (bounds === undefined) return entry;
+export function withBoundsOf(entry: Entry, { bounds, decidedBy }: Pick<Verdict, "bounds" | "decidedBy">): Entry {
+  // An option that names a search would turn the hunt off.
+  if (bounds === undefined) return decidedBy === "walks" ? { ...entry, relativeEpochs: false } : entry;
   const scenario = { ...entry.scenario, bounds: { ...entry.scenario.bounds, ...bounds } };
   return { ...entry, scenario, relativeEpochs: false };
 }

@@ -14,7 +14,7 @@ import {
 } from "../catalogue/crises.ts";
 import { changed, type Entry, type MissingFault } from "../catalogue/entry.ts";
 import { findRecorded } from "../catalogue/index.ts";
-import { leadersClaims } from "../catalogue/leaders.ts";
+import { leadersClaims, questionsOnLeaders } from "../catalogue/leaders.ts";
 import { findMissingFault } from "../catalogue/missing-fault.ts";
 import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
@@ -58,11 +58,7 @@ export interface AnyProtocol {
  */
 export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { aborted: false }): readonly Entry[] {
   const { name, model, nodes, lateTicks, bounds, parameters, changes = {}, crises = [] } = protocol;
-  // Claim nothing about the protocol, not even that somebody leads.
-  const claims = leadersClaims().map((claim) => {
-    return claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } };
-  });
-  const asked = changed(model, { claims });
+  const asked = changed(model, { claims: questionsOnLeaders() });
   const isOwn = protocol.isBuiltIn !== true;
   // `--nodes` gives every row its size, and so takes the place of a row for another size.
   const isAdded = ({ fields }: FurtherCrisis): boolean => isWhole && isOwn && !(protocol.isSizeGiven && fields?.nodes);

@@ -7,8 +7,9 @@ import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
 import { isOpenClaim, type LongRun, type TickBudget, tickBudgets } from "../checker/decide/index.ts";
 import type { Exploration, Scenario, Trace, Verdict } from "../checker/index.ts";
-import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
+import { type Answer, asAnyEntry, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
 import {
+  addRequests,
   type CellVerdicts,
   decideRecovery,
   decideSafety,
@@ -18,11 +19,13 @@ import {
 } from "./cell.ts";
 import { joinAnswers, type Leaders } from "./json-leaders.ts";
 import { shareCounterexamples } from "./shared-runs.ts";
-import { gatherVerdicts, type Trial } from "./trial.ts";
+import { gatherVerdicts, listVerdicts, type Trial } from "./trial.ts";
 
 /** The results for an entry: its safety, its recovery if that was explored, and the claims of the user's protocol. */
 export interface CellResult extends Evidence, Pick<Answer, "own" | "trial" | "isFaultHarmless"> {
   readonly recovery?: RecoveryEvidence;
+  /** Of a built-in cell whose model has requests: how many can lead with them. */
+  readonly requested?: Evidence & Pick<Answer, "trial">;
   /** The cells of the same row whose crises this one includes. */
   readonly milder?: readonly CellResult[];
 }
@@ -38,8 +41,9 @@ export function foundIn(
   const gathered = rows.filter(({ answer }) => answer.refusal === undefined);
   const all = gathered.map(({ entry, answer }): CellResult => {
     const recovery = recoveryEvidenceIn(answer, entry);
-    const { own, trial, isFaultHarmless } = answer;
+    const { own, trial, isFaultHarmless, requested } = answer;
     return {
+      ...(requested && { requested: { ...evidenceIn(requested, asAnyEntry(entry))!, trial: requested.trial! } }),
       ...evidenceIn(answer, entry)!,
       ...(recovery && { recovery }),
       ...(own && { own }),
@@ -132,11 +136,12 @@ export function leadersOf(found: CellResult): Leaders {
 }
 
 function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
-  const { entry, recovery, trial } = found;
+  const { entry, recovery, trial, requested } = found;
   const verdicts = gatherVerdicts(found, recovery?.exploration, trial);
   return {
     ...verdicts,
-    proved: findProvedClaim(entry),
+    safety: addRequests(verdicts.safety, requested && listVerdicts(requested.exploration, requested.trial)),
+    proved: findProvedClaim(entry, requested !== undefined),
     isPromised: isPromisedIn(entry),
     isOnePromised: isOnePromisedIn(entry),
   };
@@ -151,10 +156,12 @@ interface Shown {
 
 /**
  * The verdict on a claim with the counterexample to show: from the FIFO network if there is one, else from beyond
- * the bounds, from the original run, or from a milder crisis. Its length is known even if no trace was wanted.
+ * the bounds, from the original run, from a milder crisis, or with a request. Its length is known even if no trace was wanted.
  */
 export function shownOf(found: CellResult, claim: string): Shown {
-  const all = [found, ...(found.milder ?? [])].flatMap(({ entry, exploration, onFifo, recovery, trial }) => {
+  const plain = [found, ...(found.milder ?? [])];
+  const cells: readonly CellResult[] = [...plain, ...plain.flatMap(({ requested }) => requested ?? [])];
+  const all = cells.flatMap(({ entry, exploration, onFifo, recovery, trial }) => {
     const searches = [
       onFifo,
       ...(trial?.refutations ?? []),

@@ -6,7 +6,7 @@ import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { Verdict, VerdictName } from "../checker/index.ts";
 
-type Found = Pick<Verdict, "claim" | "verdict">;
+export type Found = Pick<Verdict, "claim" | "verdict">;
 
 /** How many can lead at once. `marks.ts` says what each word means. */
 export interface SafetyAnswer {
@@ -86,6 +86,21 @@ export function decideSafety(cell: SafetyVerdicts, row: readonly SafetyVerdicts[
   if (findViolated(cell.safety, somebodyLeads.name)) return answer("not tested", null);
   if (one !== "undecided" || cell.proved === alone) return favour("one", one, cell.proved === alone);
   return answer(isFencedProved ? "one or fenced" : "undecided", null);
+}
+
+/**
+ * The verdicts on how many lead in all runs of a cell. What holds only in those without requests holds within bounds.
+ *
+ * @param requested - the verdicts that include the runs with requests, if these were asked
+ */
+export function addRequests(plain: readonly Found[], requested: readonly Found[] | undefined): readonly Found[] {
+  if (requested === undefined) return plain;
+  const changed = [alone, apart].flatMap((claim): readonly Found[] => {
+    const [before, verdict] = [plain, requested].map((all) => readVerdict({ isUnearned: false }, all, claim));
+    if (verdict === "violated" || verdict === "holds") return [{ claim, verdict }];
+    return before === "holds" ? [{ claim, verdict: "holds within bounds" }] : [];
+  });
+  return [...changed, ...plain];
 }
 
 /** How many can lead at once by the verdicts of one search, without proofs or other cells. */

@@ -4,12 +4,19 @@ import { findCrisis, scenarioOf } from "../catalogue/crises.ts";
 import type { Entry } from "../catalogue/entry.ts";
 import { catalogue, rows } from "../catalogue/index.ts";
 import { isSteppingDown } from "../catalogue/leaders.ts";
-import type { RecoveryPin } from "../catalogue/pins.ts";
+import type { RecoveryPin, RequestsPin } from "../catalogue/pins.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
 import { plainName } from "../output/text/words.ts";
-import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
+import {
+  addRequests,
+  decideRecovery,
+  decideSafety,
+  type RecoveryAnswer,
+  type SafetyAnswer,
+  type SafetyVerdicts,
+} from "./cell.ts";
 import { type Mark, markRecovery, markSafety } from "./marks.ts";
 import { type Amount, countTicks } from "./words.ts";
 
@@ -33,30 +40,40 @@ export interface PinnedVerdicts {
 /** By the id of the row, and then by the name of the crisis as it is typed. */
 export type MapOfCrises = Readonly<Record<string, Readonly<Record<string, MapCell>>>>;
 
-/** Builds the map from the pinned results. */
+/**
+ * Builds the map from the pinned results.
+ *
+ * @param requests - without them, the map is about the runs without requests
+ */
 export function mapOf(
   safety: Readonly<Record<string, PinnedVerdicts>>,
   recovery: Readonly<Record<string, RecoveryPin>>,
+  requests: Readonly<Record<string, RequestsPin>> = {},
 ): MapOfCrises {
   const all = rows.map(({ id }) => {
     const entries = catalogue.filter((entry) => entry.row === id && entry.id in safety && entry.id in recovery);
-    const row = entries.map((entry) => readCell(entry, safety[entry.id]!, recovery[entry.id]!));
+    const row = entries.map((entry) => readCell(entry, safety[entry.id]!, recovery[entry.id]!, requests[entry.id]));
     const cells = entries.map((entry, i): readonly [string, MapCell] => {
       const pin = recovery[entry.id]!;
       const leaders = decideSafety(row[i]!, row);
-      const after = decideRecovery({
-        isMilder: isMilderForRecovery(entry),
-        hasWideBounds: hasWideBounds(entry),
-        ...row[i]!,
-        recovery: readVerdicts(pin.verdicts),
-        others: row[i]!.safety,
-        hasEpochs: entry.model.epochs !== undefined,
-      });
+      const after =
+        requests[entry.id]?.recovery ??
+        decideRecovery({
+          isMilder: isMilderForRecovery(entry),
+          hasWideBounds: hasWideBounds(entry),
+          ...row[i]!,
+          recovery: readVerdicts(pin.verdicts),
+          others: row[i]!.safety,
+          hasEpochs: entry.model.epochs !== undefined,
+        });
       const cell: MapCell = {
         row: id,
         crisis: entry.crisis!,
         ticks: countTicks(entry.scenario),
-        ...(isMilderForRecovery(entry) && { recoveryTicks: countTicks(lookedAtForRecovery(entry).scenario) }),
+        ...(isMilderForRecovery(entry) &&
+          requests[entry.id]?.recovery === undefined && {
+            recoveryTicks: countTicks(lookedAtForRecovery(entry).scenario),
+          }),
         safety: leaders.word,
         recovery: after.word,
         marks: [markSafety(leaders), markRecovery(after)],
@@ -72,13 +89,21 @@ export function mapOf(
   return Object.fromEntries(all);
 }
 
-function readCell(entry: Entry, safety: PinnedVerdicts, pin: RecoveryPin): SafetyVerdicts {
+function readCell(
+  entry: Entry,
+  safety: PinnedVerdicts,
+  pin: RecoveryPin,
+  requested: RequestsPin | undefined,
+): SafetyVerdicts {
   return {
     crisis: entry.crisis!,
-    proved: findProvedClaim(entry),
+    proved: findProvedClaim(entry, requested !== undefined),
     isPromised: isPromisedIn(entry),
     isOnePromised: isOnePromisedIn(entry),
-    safety: [pin.trial ?? {}, safety.verdicts].flatMap(readVerdicts),
+    safety: addRequests(
+      [pin.trial ?? {}, safety.verdicts].flatMap(readVerdicts),
+      requested && readVerdicts(requested.verdicts),
+    ),
     isUnearned: pin.isUnearned === true,
   };
 }

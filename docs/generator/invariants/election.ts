@@ -1,7 +1,6 @@
 /** What the crisis matrix says about an algorithm, for the opening of its page. */
-import { leavesOutRequests } from "../../../model/catalogue/entry.ts";
-import { findRecorded, type Row } from "../../../model/catalogue/index.ts";
-import { pinned, pinnedRecoveries } from "../../../model/catalogue/pins.ts";
+import type { Row } from "../../../model/catalogue/index.ts";
+import { pinned, pinnedRecoveries, pinnedRequests } from "../../../model/catalogue/pins.ts";
 import { mapOf } from "../../../model/matrix/map.ts";
 import { electsInMinority, type MinorityAnswer } from "../../../model/matrix/minority.ts";
 import type { Election } from "../../../model/output/pages/subject.ts";
@@ -9,7 +8,7 @@ import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { partition } from "../../../spec/crisis.ts";
 import { nameEpoch } from "./placement.ts";
 
-const map = mapOf(pinned, pinnedRecoveries);
+const map = mapOf(pinned, pinnedRecoveries, pinnedRequests);
 
 const minorityRemarks: Readonly<Record<MinorityAnswer, readonly string[]>> = {
   yes: ["**Each side can elect a leader**, so the minority may fence out the majority."],
@@ -22,11 +21,10 @@ const minorityRemarks: Readonly<Record<MinorityAnswer, readonly string[]>> = {
 export function readElection(row: Row): Election {
   const answers = Object.values(map[row.id]!).map(({ crisis, marks: [leaders, recovery] }) => {
     const asksMinority = crisis === partition.name && leaders.word === "fenced";
-    const lacksRequests = leavesOutRequests(findRecorded(row.id, crisis)!);
     return {
       fault: crisis,
-      leaders: { ...leaders, lacksRequests },
-      recovery: { ...recovery, lacksRequests },
+      leaders,
+      recovery,
       remarks: asksMinority ? minorityRemarks[electsInMinority(row)] : [],
     };
   });

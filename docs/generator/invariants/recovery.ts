@@ -96,7 +96,7 @@ function writePremises(row: Pick<Row, "id" | "model">, { premises, limits, chang
       "The run is fair: time passes, timers fire, and messages are delivered.",
       ...premises.map((text) => writeReason(text)),
     ]),
-    `**Where it holds.** Recovery is model-checked, not proved. The [crisis matrix](../concepts/matrix.md) checks it for ${nodes} processes that start together, under one fault at a time, and without requests of clients. ${onceWords} \`npx interregnum matrix ${id}\` repeats these checks.`,
+    `**Where it holds.** Recovery is model-checked, not proved. These answers are for ${nodes} processes that start together, under one fault at a time, and without requests of clients. ${onceWords} The [crisis matrix](../concepts/matrix.md) and \`npx interregnum matrix ${id}\` also make the requests that a model has.`,
     writeAnswers(
       cells.filter(({ recovery }) => recovery === "recovers"),
       extent,

@@ -9,7 +9,7 @@ import { listed } from "../../output/text/words.ts";
 export function describeProved(entries: readonly Entry[]): readonly string[] {
   return [...new Set(entries.map(({ row }) => row))].flatMap((row) => {
     const cells = entries.filter((entry) => entry.row === row);
-    const claims = cells.map(findProvedClaim);
+    const claims = cells.map((entry) => findProvedClaim(entry));
     const crisesWith = (claim: string | undefined): readonly string[] =>
       cells.filter((_, i) => claims[i] === claim).map(({ crisis }) => crisis!);
     return [...new Set(claims)].flatMap((claim) => {

@@ -30,8 +30,8 @@ export function CrisisMap(): JSX.Element {
       <div class="intro">
         <h1>Which election survives what?</h1>
         <p class="rule">
-          Three processes, and one fault. Each cell says how many can lead at once, and then whether it recovers. Click
-          a cell to see a run.
+          Three processes, one fault, and no requests. Each cell says how many can lead at once, and then whether it
+          recovers. Click a cell to see a run.
         </p>
       </div>
       <div class="card">

@@ -42,7 +42,9 @@ export async function printFaultLines(
     }
   };
   const entries = lines.flat();
-  const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
+  // With its requests, one cell of Raft takes as long as the whole table. So the headings say that they are left out.
+  const quickly = { isBrief: true, isTimed: false, triesRequests: false };
+  const question = { safety: true, recovery: true, ...quickly, ...(nodes && { nodes }) };
   const all = foundIn(await gathered({ ...question, ...effort, entries, onFound }, terminal));
   terminal.progress?.(null);
   if (printed < lines.length) terminal.out(`Interrupted after ${printed} of ${lines.length} faults.`);

@@ -66,7 +66,7 @@ const looks: Readonly<Record<Outcome, Look>> = {
 const boundsMeaning = "Checked only within bounds, so something worse is not ruled out.";
 
 const head =
-  "interregnum: leader election in TypeScript. Its model checker tries every order of events with 3 nodes and one fault. Each cell is the worst that can happen.";
+  "interregnum: leader election in TypeScript. Its model checker tries every order of events: 3 nodes, one fault, no client requests. Each cell is the worst case.";
 
 const advice =
   "Use the record lease if you have a database. Nobody leads while that is down. Otherwise use raft-production: its PreVote and CheckQuorum cure the livelock of the plain Raft above. This Bully is the simple one from textbooks.";

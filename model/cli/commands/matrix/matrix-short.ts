@@ -66,7 +66,7 @@ export async function shortMatrix(terminal: Terminal, nodes?: number): Promise<E
     padded(`${" ".repeat(labelWidth)}Safety: how many lead at once?`, half) +
     (isWide ? "" : "Liveness: does it recover?");
   tell([
-    ...wrapped(`A token ring, Bully, Raft and Paxos. ${nodes ?? 3} processes start together, with one fault:`, width),
+    ...wrapped(`Four algorithms. ${nodes ?? 3} processes start together, with one fault and no requests:`, width),
     paint("bold", questions.trimEnd()),
     paint("bold", joinCells("", isWide ? [names] : [names, names])),
   ]);
