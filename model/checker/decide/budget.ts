@@ -42,7 +42,7 @@ export interface Budget {
 /** The default of `--max-states` in `matrix` and `docs`. */
 export const usualStatesOfACell = 100_000;
 
-/** Under a low limit, a hunt gets this many moves for each state. A single fair run takes a few thousand. */
+/** Under a low limit, a hunt gets this many moves for each state, and a quarter in a check. A fair run takes thousands. */
 const movesForAState = 20;
 
 const ofCheck: Budget = {
@@ -101,7 +101,7 @@ function limitCheck(states: number): Budget {
     work: Math.max(ofCheck.work, states / 1_000),
     // Diagrams read the limit only after a whole round, so they would ignore a low one.
     patience: states < ofCheck.first ? 0 : Number.POSITIVE_INFINITY,
-    moves: Math.min(ofCheck.moves, movesForAState * states),
-    longMoves: Math.min(ofCheck.longMoves, Math.max(states, ofCheck.moves), movesForAState * states),
+    moves: Math.min(ofCheck.moves, (movesForAState / 4) * states),
+    longMoves: Math.min(ofCheck.longMoves, Math.max(states, ofCheck.moves), (movesForAState / 4) * states),
   };
 }

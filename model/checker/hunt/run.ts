@@ -23,8 +23,8 @@ import { canonical } from "../util/canonical-json.ts";
 import { budgetOfMove, isCutOff, type Move, type Packet } from "./moves.ts";
 import { isSameValue } from "./same.ts";
 import type { Setting } from "./setting.ts";
-import type { Member, Team } from "./teams.ts";
-import { passTick, setTimers } from "./timers.ts";
+import type { Team } from "./teams.ts";
+import { type Node, passTick, setTimers } from "./timers.ts";
 import { type Surroundings, Watch } from "./watch.ts";
 
 /** The choices that select an initial state. */
@@ -35,16 +35,6 @@ export interface Beginning {
   readonly states: number;
   /** By position: the `draw` of its start step. */
   readonly draws: readonly number[];
-}
-
-/** What belongs to one process, beside its view. */
-export interface Node extends Member {
-  /** By the index of a timer: the ticks that are left, or -1 if it is not set. Without time, a timer is always at 0. */
-  readonly timers: number[];
-  /** In the order of sending. */
-  readonly inbox: Packet[];
-  /** While the process is down: its durable value. While it is up and writes can be lost: the one before the last write. */
-  disk: { readonly value: unknown } | null;
 }
 
 type Send = Extract<Effect, { readonly type: "send" }>;

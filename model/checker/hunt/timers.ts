@@ -1,7 +1,25 @@
 /** The timers of a run: how a step sets them, and when a tick passes. */
 import type { Effect } from "../../../spec/effect.ts";
-import type { TickType } from "./moves.ts";
-import type { Node, Run } from "./run.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Packet, TickType } from "./moves.ts";
+import type { Member } from "./teams.ts";
+
+/** What a tick reads of a run. */
+interface Ticking {
+  readonly nodes: readonly Node[];
+  readonly scenario: Scenario;
+  mayWait(packet: Packet, position: number): boolean;
+}
+
+/** What belongs to one process, beside its view. */
+export interface Node extends Member {
+  /** By the index of a timer: the ticks that are left, or -1 if it is not set. Without time, a timer is always at 0. */
+  readonly timers: number[];
+  /** In the order of sending. */
+  readonly inbox: Packet[];
+  /** While the process is down: its durable value. While it is up and writes can be lost: the one before the last write. */
+  disk: { readonly value: unknown } | null;
+}
 
 /** Scratch space: the timers that a step sets or cancels, in the order of their first effects. */
 const touched: number[] = [];
@@ -43,7 +61,7 @@ export function setTimers(node: Node, effects: readonly Effect[], draw: number, 
  *
  * @param erring - the position of the process that misses the tick, or that alone has it
  */
-export function passTick(run: Run, type: TickType, erring: number): boolean {
+export function passTick(run: Ticking, type: TickType, erring: number): boolean {
   const { nodes, scenario } = run;
   if (scenario.timing !== "timely") return false;
   let isArmed = false;

@@ -58,10 +58,10 @@ test("lines of progress neither wrap nor scroll, and the cursor returns to the f
 test("the verdicts of Raft are known before its requests are tried", () => {
   const scenario = { ...calmScenario, bounds: { term: 2 } };
   let known: readonly Verdict[] = [];
-  const search = decidingAloud(registry["raft"]!.model, scenario, { claims: ["at most one leads"] }, (verdicts) => {
+  const search = decidingAloud(registry["raft"]!.model, scenario, { claims: ["one leader per epoch"] }, (verdicts) => {
     known = verdicts;
   });
   while (known.length === 0) expect(search.next().done).toBe(false);
-  expect(known[0]).toMatchObject({ claim: "at most one leads", verdict: "holds within bounds" });
+  expect(known[0]).toMatchObject({ claim: "one leader per epoch", verdict: "holds within bounds" });
   expect(known[0]).not.toHaveProperty("withRequests");
 });
