@@ -16,10 +16,16 @@ import { rowsInOrder } from "./order.ts";
 import { withPart } from "./parts.ts";
 
 const map = mapOf(pinned, pinnedRecoveries, pinnedRequests);
+const withoutRequests = mapOf(pinned, pinnedRecoveries);
 
 /** The cell of a row under a crisis. */
 export function findCell(row: string, crisis: string): MapCell {
   return map[row]![plainName(crisis)]!;
+}
+
+/** The same for the runs without requests, which the tables of claims are about. */
+export function findCellWithoutRequests(row: string, crisis: string): MapCell {
+  return withoutRequests[row]![plainName(crisis)]!;
 }
 
 /** Both answers of a cell; a bad one is bold. */

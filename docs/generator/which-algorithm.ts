@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { type AlgorithmName, registry } from "../../model/catalogue/registry.ts";
 import { writeTable } from "../../model/output/pages/markdown.ts";
-import { findCell } from "./cells.ts";
+import { findCell, findCellWithoutRequests } from "./cells.ts";
 
 /** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
 const choices: Readonly<Record<AlgorithmName, string>> = {
@@ -40,6 +40,8 @@ export function choicesTable(): string {
 
 function describeSuccession(algorithm: string): string {
   const { recovery } = findCell(algorithm, "leader crash");
+  if (recovery === "undecided" && findCellWithoutRequests(algorithm, "leader crash").recovery === "recovers")
+    return "yes; undecided with requests";
   if (recovery !== "recovers")
     return recovery === "stuck" ? "**no**" : recovery === "refused" ? "yes, but its epoch may be lower" : recovery;
   return registry[algorithm]!.model.store === undefined ? "yes" : "yes, if the store is up";

@@ -5,7 +5,7 @@ import { catalogue, rows } from "../../model/catalogue/index.ts";
 import type { MapCell } from "../../model/matrix/map.ts";
 import { formatMark } from "../../model/matrix/marks.ts";
 import { markFinding } from "../../model/output/pages/notation.ts";
-import { findCell } from "../generator/cells.ts";
+import { findCellWithoutRequests } from "../generator/cells.ts";
 import { findingsOf } from "../generator/invariants/findings.ts";
 
 const alone = "at most one leads";
@@ -25,10 +25,10 @@ function translate({ safety, marks: [mark] }: MapCell): Readonly<Record<string, 
   }[safety];
 }
 
-test.each(rows)("Every cell of $id says what its page of invariants says", ({ id, model }) => {
+test.each(rows)("Every cell of $id says without requests what its page of invariants says", ({ id, model }) => {
   expect.hasAssertions();
   for (const entry of catalogue.filter(({ row }) => row === id)) {
-    const cell = findCell(id, entry.crisis!);
+    const cell = findCellWithoutRequests(id, entry.crisis!);
     const expected = translate(cell);
     const shown = findingsOf(entry).filter(({ claim }) => model.claims.some(({ name }) => name === claim));
     const compared = shown.filter(({ claim }) => claim in expected);
