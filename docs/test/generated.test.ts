@@ -130,7 +130,7 @@ test("The opening of a page on an algorithm without epochs does not speak of the
 test("The opening on Raft says what holds in a partition", async () => {
   const page = (await getPages()).get("invariants/raft.md")!;
   expect(/^- \*\*Network partition.*/m.exec(page)![0]).toMatchInlineSnapshot(
-    `"- **Network partition** (1 partition): Two processes can lead at once, but in different terms, so a fencing token can tell them apart. The minority cannot elect a leader on its own. Holds: [one leader per term](#one-leader-per-epoch) (proved) and 4 more promises. After the partition heals, one process leads permanently."`,
+    `"- **Network partition** (1 partition): Two processes can lead at once, but in different terms, so a fencing token can tell them apart. The minority cannot elect a leader on its own. Holds: [one leader per term](#one-leader-per-epoch) (proved) and 4 more promises. After the partition heals, one process leads permanently. Some of this was checked only without requests."`,
   );
 });
 
@@ -145,8 +145,10 @@ test.each(rows.filter(({ id, algorithm }) => id === algorithm))(
   async ({ id, model }) => {
     const [, opening] = (await getPages()).get(`invariants/${id}.md`)!.split(/^## /m);
     const hasRequests = model.requests !== undefined;
-    expect(opening!.includes("was checked without [requests]")).toBe(hasRequests);
-    const checked = opening!.match(/Checked (for all \w+ )?in \d+ scenarios?[^.]*/g) ?? [];
+    expect(opening!.includes("Some of this was checked only without requests.")).toBe(hasRequests);
+    // The row on recovery has the answers of the matrix, which include requests.
+    const claims = opening!.replace(/^\| \[(Liveness: r|R)ecovery.*/m, "");
+    const checked = claims.match(/Checked (for all \w+ )?in \d+ scenarios?[^.]*/g) ?? [];
     expect(checked.filter((sentence) => sentence.endsWith("without requests") !== hasRequests)).toEqual([]);
   },
 );
@@ -178,7 +180,8 @@ test("The legend of a table of faults explains only marks of that table", async 
 test("A line of the opening names the amount of its fault, and says if its answer is proved or not promised", async () => {
   const pages = await getPages();
   const readRestart = (id: string): string => /^- \*\*Crash-recovery.*/m.exec(pages.get(`invariants/${id}.md`)!)![0];
-  expect(readRestart("raft")).toContain("1 crash, 1 restart): No run has two leaders at once.");
+  expect(readRestart("garcia-molina")).toContain("1 crash, 1 restart): No run has two leaders at once");
+  expect(readRestart("raft")).toContain("1 crash, 1 restart): Two processes can lead at once, but in different terms");
   expect(readRestart("record-lease")).toContain("No run has two leaders at once (proved).");
   expect(readRestart("raft-log")).toMatch(/No run has two leaders at once \(.*?not promised\)/);
 });

@@ -13,7 +13,7 @@ import { decideRecovery } from "../../model/matrix/cell.ts";
 import { formatMark } from "../../model/matrix/marks.ts";
 import { writePage } from "../../model/output/pages/page.ts";
 import type { Explained } from "../../model/output/pages/subject.ts";
-import { findCell } from "../generator/cells.ts";
+import { findCellWithoutRequests } from "../generator/cells.ts";
 import { recoveryLessons } from "../generator/invariants/lessons/recovery.ts";
 import { findRecoveryEntry } from "../generator/invariants/recovery.ts";
 import { gatherPage } from "../generator/pages.ts";
@@ -37,7 +37,7 @@ describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { chan
     const items = [...own.matchAll(/^- \*\*(.*?)\*\* under (.*?):/gm)];
     for (const { crisis } of catalogue.filter(({ row }) => row === id)) {
       const shown = items.filter(([, , faults]) => faults!.includes(`*${crisis}*`)).map(([, mark]) => mark);
-      expect(shown, crisis!).toEqual([formatMark(findCell(id, crisis!).marks[1])]);
+      expect(shown, crisis!).toEqual([formatMark(findCellWithoutRequests(id, crisis!).marks[1])]);
     }
     const parts = sections.filter((section) => /in files is “one (leads|can lead) /.test(section));
     expect(parts.join()).not.toMatch(/(not|never) promised/i);

@@ -30,15 +30,15 @@ const shifted = {
   claims: [always("any", () => true, { history: { ...history, shift: (steps: number) => steps } })],
 } as Model;
 
-test.for<[string, Model, object | undefined]>([
+test.for<[string, Model, object | null]>([
   ["a counter that rises", createModel({ n: 0 }, ({ n }) => ({ n: n + 1 })), { field: "n", bound: null }],
   ["a counter that falls", createModel({ n: 0 }, ({ n }) => ({ n: n - 1 })), { field: "n", of: "state" }],
   ["a number in a text", createModel("id0", (id) => `id${Number(id.slice(2)) + 1}`), { field: "", of: "state" }],
   ["a message", createModel(0, Number, (hop) => hop + 1), { field: "hop", of: "message", bound: "depth" }],
   ["a history variable", counted, { field: "", of: "history", bound: "depth" }],
   ["a history variable that can be shifted", shifted, { field: "", of: "history", bound: "depth" }],
-  ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), undefined],
-  ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), undefined],
+  ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), null],
+  ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), null],
 ])("what grows in %s", { tags: ["long", "gate"] }, ([, model, growth]) => {
   const found = finish(findGrowingRun(model, { ...calmScenario, nodes: 1 }, {}));
   expect(found).toEqual(growth && expect.objectContaining(growth));
