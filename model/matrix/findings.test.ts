@@ -12,7 +12,14 @@ test.each(["raft, partition", "paxos, partition", "paxos, paused process"])(
   (id) => {
     const entry = catalogue.find((one) => one.id === id)!;
     const bounded = [false, true].map((liftsBounds) => {
-      const question = { safety: true, recovery: true, isBrief: true, isTimed: false, liftsBounds };
+      const question = {
+        safety: true,
+        recovery: true,
+        isBrief: true,
+        isTimed: false,
+        triesRequests: false,
+        liftsBounds,
+      };
       const answer = finish(decideEntry(entry, question, limits));
       const [cell] = foundIn([{ entry, answer }]);
       expect(safetyOf(cell!)).toMatchObject({ word: "fenced", isWithinBounds: false });
