@@ -2,7 +2,7 @@
  * The pipeline, as the matrix, the catalogue and the commands see it. They import nothing else from this folder, which
  * `.ci/test/layers.test.ts` checks. What users get is in `../index.ts`.
  */
-export { type Effort, measureEffort, usualStatesOfACell } from "./budget.ts";
+export { measureEffort, usualStatesOfACell } from "./budget.ts";
 export { markAgain } from "./conclude.ts";
 export { countRuns } from "./count-runs.ts";
 export { decide, decidingAloud } from "./decide.ts";

@@ -41,7 +41,11 @@ export type Judged = Pick<
   | "withRequests"
 >;
 
-/** The parts of a decision that {@link judge} reads. */
+/**
+ * The parts of a decision that {@link judge} reads.
+ *
+ * @inline
+ */
 type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decision, "stopped"> &
   Partial<Pick<Decision, "scenario" | "trial" | "boundWithoutRoom" | "boundsWithoutFailover">>;
 

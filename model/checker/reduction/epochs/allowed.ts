@@ -41,12 +41,6 @@ export function allowShortcut(
   return { claims, options: shortcut === "merged gaps" ? { ...relative, saturation: saturation! } : relative };
 }
 
-/** The options of one search with relative epochs for all these claims; `null` if one of them does not allow it. */
-export function allowForAll(model: Model, scenario: Scenario, claims: readonly Claim[]): Allowed["options"] | null {
-  const allowed = allowShortcut("relative epochs", model, scenario, claims);
-  return allowed?.claims.length === claims.length ? allowed.options : null;
-}
-
 /** Whether a shortcut could decide a claim, if the model had every declaration. */
 export function suitsShortcut(shortcut: Shortcut, model: Model, scenario: Scenario, claim: Claim): boolean {
   if (findObstacle(model, scenario, [claim]) !== null) return false;
