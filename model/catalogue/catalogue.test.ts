@@ -3,12 +3,13 @@
  * of known failures, its recovery, and its cell of the matrix. Other tests read the pinned results.
  */
 import { describe, expect } from "vitest";
+import { asDecided, isElsewhere, replaceResults } from "../checker/decide/index.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { type Exploration, exploring } from "../checker/index.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { type CellResult, safetyOf, shownOf } from "../matrix/cell-result.ts";
-import { testAnswer } from "../matrix/trial.ts";
+import { decideRecorded, decideRecovery, tryWholeFault } from "../matrix/recorded.ts";
 import { plainName } from "../output/text/words.ts";
 import { traceLines } from "../output/trace/lines.ts";
 import type { NonClaim } from "./entry.ts";
@@ -16,7 +17,6 @@ import { exploringOnFifo, optionsOf } from "./explore-entry.ts";
 import { catalogue, type Entry, pinOf } from "./index.ts";
 import { nonClaims } from "./non-claims.ts";
 import { pinnedFile, recoveriesFile } from "./pins.ts";
-import { recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
 import { expectRecorded, isRecording } from "./test/recording.ts";
 import { isLeftToCommand, recoveryPinOf } from "./test/recovery-pin.ts";
@@ -46,14 +46,24 @@ async function expectRecordedResults(id: string, given: Entry): Promise<void> {
   if (entry.row === null) return;
   if (!isRecording() && isLeftToCommand(entry)) return;
 
-  const recovery = finish(recovering(entry));
-  const trial = finish(testAnswer(found, {}));
-  expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
+  const recovery = finish(decideRecovery(entry));
+  const tested = testBounds(found);
+  const stepping = finish(tryWholeFault(entry, tested.exploration.verdicts, {}));
+  expectRecorded(recoveries, id, recoveryPinOf({ ...tested, ...stepping, recovery }, recovery));
+}
+
+/** Adds what the pipeline finds beyond the bounds of a cell, and whether these have passed their test. */
+function testBounds(found: CellResult): CellResult {
+  const { entry, exploration } = found;
+  if (exploration.exhaustive) return found;
+  const { safety, isUnearned } = finish(decideRecorded(entry, { safety: true, recovery: false, isBrief: true }, {}));
+  const beyond = safety!.exploration.verdicts.filter((one) => isElsewhere(one, entry.scenario));
+  return { ...found, exploration: replaceResults(exploration, beyond), ...(isUnearned && { isUnearned }) };
 }
 
 /** Looks for easier traces of the known failures, and of the claim that the matrix shows. */
 function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): CellResult {
-  const found = { entry, exploration, onFifo: null };
+  const found = { entry, exploration: asDecided(exploration), onFifo: null };
   const { word, because } = safetyOf(found);
   const shown = [...failures.map(({ claim }) => claim), ...(word === "two" ? [because] : [])];
   const verdicts = exploration.verdicts.filter(({ claim }) => shown.includes(claim));

@@ -131,7 +131,7 @@ export interface RecoveryLook {
 /** What the explorer found for an entry. */
 export interface Evidence {
   readonly entry: Entry;
-  readonly exploration: Exploration;
+  readonly exploration: Decision;
   /**
    * The claims that were violated on the duplicating network, explored again on a FIFO network, whose traces
    * are easier to follow. `null` if there are none.

@@ -1,21 +1,9 @@
 import type { Model } from "../../spec/model.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
-import type { Entry, Evidence } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 
 /** The limit for the search on a FIFO network, where heartbeats multiply without end under asynchronous timing. */
 const mostStatesForATrace = 300_000;
-
-/** Explores an entry to the end, and then looks for traces that are easier to follow. Yields progress. */
-export function* exploreEntry(
-  entry: Entry,
-  limits: Pick<ExploreOptions, "signal" | "memory" | "maxStates"> = {},
-): Generator<Progress, Evidence> {
-  const { model, scenario } = entry;
-  const common: ExploreOptions = { ...limits, ...optionsOf(entry) };
-  const exploration = yield* exploring(model, scenario, { ...common, toTheEnd: true });
-  const easier = exploringOnFifo(model, exploration, common);
-  return { entry, exploration, onFifo: easier === null ? null : yield* easier };
-}
 
 /** The options for exploring an entry. */
 export function optionsOf({

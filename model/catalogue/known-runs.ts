@@ -28,13 +28,13 @@ export function readRuns(file: URL = new URL("known-runs.jsonl", import.meta.url
 export function countKnownRuns(given: Model, decision: Decision): Decision {
   const model = checkModel(given, "check");
   const { scenario, parameters, algorithm, verdicts } = decision;
-  const searches = readRuns().flatMap(({ schedule, ...run }) => {
+  const known = readRuns().flatMap(({ schedule, ...run }) => {
     if (run.algorithm !== algorithm || canonical(schedule.parameters) !== canonical(parameters ?? null)) return [];
     if (schedule.processes.length !== scenario.nodes || verdicts.length === 0) return [];
     const { trace } = retake(changed(model, { claims: [] }), { ...calmScenario, ...run.scenario }, schedule, {
       parameters,
     });
-    return { ...decision, verdicts: [{ ...verdicts[0]!, verdict: "violated" as const, trace }] };
+    return { ...verdicts[0]!, verdict: "violated" as const, trace };
   });
-  return countRuns(model, decision, searches, decision);
+  return countRuns(model, decision, known);
 }

@@ -9,7 +9,7 @@ import type { Recovery } from "./recoveries.ts";
 /** The pinned results of the search for an entry's recovery, and of all else that decides its cell. */
 export interface RecoveryPin extends Pick<Pin, "states" | "cut" | "verdicts"> {
   readonly recovery: Recovery;
-  /** The verdicts of the trial of its cell: see `trial.ts`. */
+  /** The verdicts from beyond the bounds of its cell, and on old leaders under its whole fault. */
   readonly trial?: Readonly<Record<string, string>>;
   readonly isUnearned?: true;
   /** Set if a limit ended a search for an old leader that does not step down. */

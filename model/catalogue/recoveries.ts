@@ -4,16 +4,8 @@ import { type Claim, isLiveness, type LivenessClaim } from "../../spec/claim.ts"
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { leaderCrash } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { exploringInOneGraph, type LongRun, spareStore } from "../checker/decide/index.ts";
-import {
-  type Exploration,
-  type ExploreOptions,
-  exploring,
-  type Progress,
-  type Scenario,
-  type StaysAfter,
-  type Verdict,
-} from "../checker/index.ts";
+import { type Decision, type LongRun, spareStore } from "../checker/decide/index.ts";
+import type { Exploration, Scenario, StaysAfter, Verdict } from "../checker/index.ts";
 import { findCrisis, scenarioOf } from "./crises.ts";
 import { changed, type Entry } from "./entry.ts";
 import { steppingDownClaims } from "./leaders.ts";
@@ -49,7 +41,7 @@ export interface RecoveryEvidence {
   readonly entry: Entry;
   readonly recovery: Recovery;
   readonly stays: Staying;
-  readonly exploration: Exploration;
+  readonly exploration: Decision;
   /** Set if it recovers here, and requests were tried: the most requests with which it is known to recover. */
   readonly withRequests?: number;
   /** If it is undecided: a scenario from each of whose states a way to one leader exists, if one was searched. */
@@ -58,53 +50,8 @@ export interface RecoveryEvidence {
   readonly longRun?: LongRun;
 }
 
-/** The limit on states if bounds cut off successors. A counterexample may be found, but recovery cannot be shown. */
-const mostStatesWithinBounds = 350_000;
-
-/** What is wanted besides the verdicts on recovery. */
-interface Wanted {
-  /** The claims to decide: those of {@link modelOf} by default. */
-  readonly claims?: readonly Claim[];
-  /** Whether runs in which no leader stays are shown; `true` by default. */
-  readonly isShown?: boolean;
-  /** Whether it is wanted how soon a leader stays; `true` by default. */
-  readonly isTimed?: boolean;
-}
-
-/**
- * Explores whether an entry of the matrix recovers. Yields progress.
- *
- * @param limits - `maxStates` applies if bounds cut off successors anyway, or if the entry takes long.
- * Entries that cover all epochs, or that have settings of their own for recovery, are explored to the end.
- */
-export function* recovering(
-  given: Entry,
-  limits: Pick<ExploreOptions, "signal" | "memory" | "maxStates"> = {},
-  { claims, isShown = true, isTimed = true }: Wanted = {},
-): Generator<Progress, RecoveryEvidence> {
-  const { maxStates, ...others } = limits;
-  const entry = lookedAtForRecovery(given);
-  const { scenario, relativeEpochs = false, parameters } = entry;
-  const { isOneGraph = false, isLong = false, inSets } = given.lookForRecovery ?? {};
-  const isInSets = inSets === "always" || (inSets === "if brief" && !isShown && !isTimed);
-  const most = isToTheEnd(given) ? (isLong ? maxStates : undefined) : (maxStates ?? mostStatesWithinBounds);
-  const model = claims === undefined ? modelOf(entry) : changed(modelOf(entry), { claims });
-  const shared = { ...others, ...(parameters === undefined ? {} : { parameters }) };
-  const exploration = yield* isOneGraph
-    ? exploringInOneGraph(model, scenario, shared)
-    : exploring(model, scenario, {
-        ...shared,
-        relativeEpochs,
-        staysAfter: isTimed,
-        traces: isShown,
-        ...(isInSets && { strategy: "diagrams" }),
-        ...(most === undefined ? {} : { maxStates: most }),
-      });
-  return { entry, recovery: recoveryIn(exploration), stays: stayingIn(exploration), exploration };
-}
-
 /** Whether all states are explored to decide whether an entry recovers, unless it takes long. */
-function isToTheEnd(given: Entry): boolean {
+export function isToTheEnd(given: Entry): boolean {
   const { scenario, relativeEpochs = false } = lookedAtForRecovery(given);
   return given.lookForRecovery !== undefined || (relativeEpochs && Object.keys(scenario.bounds).length === 0);
 }

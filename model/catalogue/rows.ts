@@ -99,7 +99,7 @@ const recordLeaseInAllEpochs: Row["inAllEpochs"] = {
  *
  * @remarks
  * Messages are late by as many ticks as the longest timer of an algorithm runs, unless this gives more than
- * about 300,000 states. Bounds must leave room for a change of leader after the fault: see `trial.ts`.
+ * about 300,000 states. Bounds must leave room for a change of leader after the fault: see `steps/fitted.ts` of the pipeline.
  */
 const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise">>> = {
   lelann: { promise: oneLeads },

@@ -30,6 +30,7 @@ export {
 } from "./costs/index.ts";
 export { type DecideOptions, decide, deciding } from "./decide/decide.ts";
 export type { Decision, Trial } from "./decide/decision.ts";
+export type { ClaimResult, Evidence, Search, Shown } from "./decide/evidence.ts";
 export type { FailoverCoverage } from "./decide/failover.ts";
 export { type Judged, type Judgement, judge, type Policy, type Reason } from "./decide/judge.ts";
 export type { Checkpoints } from "./explicit/checkpoint/index.ts";

@@ -14,28 +14,25 @@ import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { steppingDownClaims } from "../catalogue/leaders.ts";
 import {
-  addRefutations,
-  findSource,
+  addEvidence,
+  answering,
   isRefusal,
-  listRefutations,
   mayDrift,
+  replaceResults,
   usualStatesOfACell,
 } from "../checker/decide/index.ts";
 import { isClaimedIn, lacksNeed } from "../checker/explore/tested.ts";
 import {
+  type ClaimResult,
   configurationsOf,
   type DecideOptions,
   type Decision,
-  deciding,
   type Progress,
   type Scenario,
   type Verdict,
 } from "../checker/index.ts";
 import { allowShortcut } from "../checker/reduction/epochs/allowed.ts";
 import { findMeasure } from "../checker/semantics/measures.ts";
-
-/** The search that the user has asked for, of a model with other claims of the same names. */
-type Search = (model: Model) => Generator<Progress, Decision>;
 
 /** What is decided. */
 export interface RecoveryQuestion {
@@ -52,8 +49,9 @@ export interface RecoveryQuestion {
 const withoutBounds = { bounds: { spread: 2 }, maxStates: 2_000_000 } as const;
 
 /** Decides the claims of `--recovers`. Yields progress. */
-export function* decideWithAcceptance(question: RecoveryQuestion, search: Search): Generator<Progress, Decision> {
+export function* decideWithAcceptance(question: RecoveryQuestion): Generator<Progress, Decision> {
   const { model, scenario, options, refused } = question;
+  const search = (asked: Model): Generator<Progress, Decision> => answering(asked, scenario, options);
   const names = refused.map(({ name }) => name);
   const outdated = listStandIns(refused);
   const isCutOff = mayDrift(scenario) || scenario.crashes > 0 || scenario.links !== null;
@@ -64,40 +62,34 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   const claims = model.claims.map((claim) => outdated.find(({ name }) => name === claim.name) ?? claim);
   options.graphs?.expect(changed(model, { claims: refused }));
   const first = yield* search(changed(model, { claims }));
-  const isMerged = ({ claim, verdict }: Verdict): boolean =>
-    verdict === "holds" && (findSource(claim, first.trial) ?? first).saturation !== undefined;
+  const isMerged = ({ evidence }: ClaimResult): boolean =>
+    evidence.shows === "all" && evidence.saturation !== undefined;
   const standIns = first.verdicts.filter(({ claim }) => names.includes(claim));
   if (standIns.every((one) => one.verdict === "holds" && lacksNeed(one))) return dropNeedless(first, names);
   const triesRequests = (first.requests?.tried ?? 0) > 0;
   const inGraph = readGraphs(question, standIns);
   const known = inGraph ?? (standIns.every(isMerged) ? yield* decideKnown(question, triesRequests) : null);
   const configurations = configurationsOf(model, scenario.nodes, first.parameters);
-  const weaken = ({ claim, kind, liveness, withRequests }: Verdict): Verdict => {
+  const weaken = ({ claim, kind, liveness, withRequests, evidence }: ClaimResult): ClaimResult => {
     const asked = refused[names.indexOf(claim)]!;
     const about = { claim, kind, under: asked.under, claimed: isClaimedIn(asked, { scenario, configurations }, model) };
-    if (known === null) return { ...about, verdict: "undecided" };
+    if (known === null) return addEvidence({ ...about, verdict: "undecided" }, evidence);
     // The claim follows from two others, so both must hold with the requests.
     const most = Math.min(withRequests?.withinBounds ?? 0, known.requests);
     const counts = withRequests && { withRequests: { same: Math.min(withRequests.same, most), withinBounds: most } };
     const verdict = known === inGraph ? "holds" : "holds within bounds";
-    return { ...about, ...counts, verdict, liveness: { ...liveness!, vacuous: null } };
+    const shown = verdict === "holds" ? undefined : ({ shows: "bounded", chosenBy: "model" } as const);
+    return addEvidence({ ...about, ...counts, verdict, liveness: { ...liveness!, vacuous: null } }, evidence, shown);
   };
-  const refutations = first.trial?.refutations.filter(({ verdicts }) => !names.includes(verdicts[0]!.claim));
-  const weakened = {
-    ...first,
-    verdicts: first.verdicts.map((verdict) => (names.includes(verdict.claim) ? weaken(verdict) : verdict)),
-    ...(refutations && { trial: { ...first.trial, refutations } }),
-  };
+  const weakened = replaceResults(first, standIns.map(weaken));
   if (inGraph !== null) return weakened;
   if (known !== null) return { ...weakened, acceptedWithin: known.bounds };
   if (options.signal?.aborted === true) return { ...weakened, stopped: "interrupted" };
 
-  const { saturation: _, ...unmerged } = options;
-  const exact = yield* deciding(model, scenario, { ...unmerged, claims: names });
-  const verdicts = weakened.verdicts.map((one) => exact.verdicts.find(({ claim }) => claim === one.claim) ?? one);
-  const violated = listRefutations(exact, names);
+  const { saturation: _, onVerdicts: __, ...unmerged } = options;
+  const exact = yield* answering(model, scenario, { ...unmerged, claims: names });
   const stopped = exact.stopped === "interrupted" ? exact.stopped : weakened.stopped;
-  return dropNeedless(addRefutations({ ...weakened, verdicts, stopped }, violated), names);
+  return dropNeedless(replaceResults({ ...weakened, stopped }, exact.verdicts), names);
 }
 
 /** For each claim that a process does not stay a refused leader, one of the same name without a history variable. */
@@ -147,7 +139,7 @@ function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Gener
   // A forgotten epoch is below that of every leader, so a store refuses nobody for it.
   const asked = changed(model, { claims: [{ ...ledEpochsAreKnown([]), mayForget: true }] });
   try {
-    const found = yield* deciding(
+    const found = yield* answering(
       asked,
       { ...scenario, bounds },
       {

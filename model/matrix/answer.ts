@@ -2,15 +2,16 @@
 import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
 import { questionsOnLeaders } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, type RecoveryEvidence } from "../catalogue/recoveries.ts";
-import type { Decision, Exploration, Verdict } from "../checker/index.ts";
-import type { Trial } from "./trial.ts";
+import type { ClaimResult, Decision, Search } from "../checker/index.ts";
 
 /** The results for an entry, without the entry, which has functions. */
 export interface Answer {
   readonly safety?: Omit<Evidence, "entry">;
   readonly recovery?: Omit<RecoveryEvidence, "entry">;
-  /** What else decides how many can lead; absent if nothing does. */
-  readonly trial?: Trial;
+  /** Set if what holds within the bounds says nothing, since the fault had no chance within them. */
+  readonly isUnearned?: true;
+  /** The further searches for a leader that stays, although a store refuses it. */
+  readonly stepping?: readonly Decision[];
   /** Of a built-in cell whose model has requests: its answer as that of a user's protocol. */
   readonly requested?: Answer;
   /** The results for the claims of a user's own protocol. */
@@ -49,23 +50,16 @@ export function recoveryEvidenceIn({ recovery, requested }: Answer, entry: Entry
 }
 
 /** An entry with the scenario of an exploration, whose bounds or faults may have risen. */
-export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }: Exploration): Entry {
+export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }: Search): Entry {
   return { ...entry, scenario, relativeEpochs, symmetry: symmetry && entry.symmetry === true };
 }
 
-/** The verdicts of a decision, with the scenario and the counts of the search that has covered most. */
-export function asWhole({ trial, ...first }: Decision): Exploration {
-  const hasBounds = trial?.recorded?.verdicts.some(({ verdict }) => verdict === "holds within bounds");
-  const whole = (hasBounds ? trial?.recorded : undefined) ?? trial?.inAllEpochs ?? trial?.raised ?? first;
-  return { ...first, ...whole, verdicts: first.verdicts, stopped: first.stopped ?? whole.stopped };
-}
-
-/** An entry with the bounds that the checker has chosen for a verdict, so that a command finds the same run at once. */
-export function withBoundsOf(entry: Entry, { bounds, decidedBy }: Pick<Verdict, "bounds" | "decidedBy">): Entry {
-  // An option that names a search would turn the hunt off.
-  if (bounds === undefined) return decidedBy === "walks" ? { ...entry, relativeEpochs: false } : entry;
-  const scenario = { ...entry.scenario, bounds: { ...entry.scenario.bounds, ...bounds } };
-  return { ...entry, scenario, relativeEpochs: false };
+/** An entry with the scenario of a result, and with the reductions that a command needs to find its run at once. */
+export function asFound(entry: Entry, { evidence }: ClaimResult): Entry {
+  // An option that names a reduction turns the hunt, the diagrams and the graph for all terms off.
+  const isNamed = evidence.isOneGraph !== true && (evidence.isFitted ?? evidence.method === "representatives");
+  const { relativeEpochs, symmetry } = isNamed ? evidence : { relativeEpochs: false, symmetry: false };
+  return asExplored(entry, { ...evidence, relativeEpochs, symmetry });
 }
 
 /** Evidence without its entry. */

@@ -2,7 +2,7 @@
  * Decides a row that is not recorded: one of a user's protocol, or one with other options.
  *
  * @remarks
- * `decideAnyEntry` asks the planner three questions, in this order:
+ * `decideAnyEntry` asks the pipeline three questions, in this order:
  *
  * 1. How many can lead? The protocol's own claims share this search if they need no other states.
  * 2. Do the protocol's own claims hold?
@@ -10,7 +10,7 @@
  *    loop*), or a way to one leader from every state within bounds (*can recover*).
  *
  * All three read one graph in all epochs, if the model declares its epochs: `expectQuestions` names their claims, and the
- * first question builds it. The planner makes further searches only for the claims to which that graph does not say yes.
+ * first question builds it. The pipeline makes further searches only for the claims to which that graph does not say yes.
  *
  * On the way, the entry takes three forms. `given` has the fault of its crisis. `asked` has that fault long enough to
  * replace a leader. `widened` also has the requests or further ticks that two leaders have needed, if any.
@@ -28,34 +28,35 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns } from "../catalogue/leaders.ts";
-import { steppingDownClaimsFor } from "../catalogue/recoveries.ts";
+import { type RecoveryEvidence, steppingDownClaimsFor } from "../catalogue/recoveries.ts";
 import {
+  asWidest,
   createFacts,
   EpochGraphs,
   findWiderScenario,
   hasRequests,
   isAskedWithRequests,
   isRefutable,
+  isRefuted,
   lengthenFault,
   raiseBounds,
+  replaceResults,
 } from "../checker/decide/index.ts";
-import {
-  type DecideOptions,
-  type Decision,
-  deciding,
-  type Exploration,
-  type Limits,
-  type Progress,
-  type Scenario,
-  type Verdict,
+import type {
+  ClaimResult,
+  DecideOptions,
+  Decision,
+  Exploration,
+  Limits,
+  Progress,
+  Scenario,
+  Verdict,
 } from "../checker/index.ts";
-import { type Answer, asExplored, asWhole, without } from "./answer.ts";
+import { type Answer, asExplored, without } from "./answer.ts";
 import { decideRecoveryOf, expectRecovery } from "./any-recovery.ts";
 import { decideWithStore } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
-import { decideWithCellOf } from "./recorded-cell.ts";
-import { addRuns, type Trial } from "./trial.ts";
 
 interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
   readonly isTooLarge?: boolean;
@@ -71,15 +72,8 @@ export function* decideClaims(
   limit: () => Limits,
   { testsBounds = true, isTooLarge = false, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
-  const limits = limit();
-  const decision = yield* decideWithCellOf(entry, { model, limits, isRecovery: false }, (isEnough) => {
-    const keepsLimit = isEnough || (isTooLarge && recorded === undefined);
-    const options = chooseOptions(entry, limits, { keepsLimit });
-    return decideWithStore(model, entry, (asked, scenario) =>
-      deciding(asked, scenario, { ...options, testsBounds, recorded }),
-    );
-  });
-  return countRequests(model, entry, decision);
+  const options = chooseOptions(model, entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
+  return countRequests(model, entry, yield* decideWithStore(model, entry, { ...options, testsBounds, recorded }));
 }
 
 /**
@@ -88,7 +82,7 @@ export function* decideClaims(
  */
 function countRequests(model: Model, { given = [] }: Entry, decision: Decision): Decision {
   const needsRequest = !given.includes("requests") && decision.scenario.requests === 0 && hasRequests(model, decision);
-  const verdicts = decision.verdicts.map((one): Verdict => {
+  const verdicts = decision.verdicts.map((one): ClaimResult => {
     if (one.verdict !== "holds" || !isAskedWithRequests(one)) return one;
     const isOpen = isCutWithRequests(one) || (needsRequest && (one.withRequests?.same ?? 0) === 0);
     return isOpen ? { ...one, verdict: "holds within bounds", isWholeWithoutRequests: true } : one;
@@ -146,17 +140,8 @@ interface Row {
 interface Leaders {
   readonly widened: Entry;
   readonly decision: Decision;
-  /** The counterexamples from the scenario of `asked` that the decision lacks. */
-  readonly earlier: readonly Exploration[];
   /** Set if the protocol's own claims have shared the search. */
   readonly own?: Decision;
-}
-
-/** What the first question has found, as the others need it. */
-interface Safety {
-  readonly widened: Entry;
-  readonly exploration: Exploration;
-  readonly trial: Trial;
 }
 
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
@@ -169,18 +154,23 @@ export function* decideAnyEntry(given: Entry, isRecoveryAsked: boolean, limits: 
   const own = yield* decideOwnClaims(row, leaders);
   if (own !== undefined) asked.onClaims?.(own);
 
-  const safety = summarise(leaders);
-  const { exploration } = safety;
+  const exploration = asWidest(leaders.decision);
+  // If nobody leads within the bounds, they say nothing about the number of leaders.
+  const isUnearned = exploration.verdicts.some(
+    ({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided",
+  );
   const easier = exploringOnFifo(asked.model, exploration, { ...row.limit(), parameters: asked.parameters });
-  const answer = {
+  const answer: Answer = {
     safety: { exploration, onFifo: easier === null ? null : yield* easier },
-    trial: safety.trial,
+    ...(isUnearned && { isUnearned }),
     ...(own && { own }),
     ...(asked.isFaultHarmless && { isFaultHarmless: asked.isFaultHarmless }),
   };
   if (!isRecoveryAsked || limits.signal?.aborted === true) return answer;
-  const tried = { ...safety, trial: yield* lookBeyondBounds(row, safety) };
-  return { ...answer, ...(yield* decideRecovery(row, tried)) };
+  const beyond = yield* lookBeyondBounds(row, leaders.widened, exploration);
+  const { recovery, others } = yield* decideRecovery(row, leaders.widened, exploration);
+  const stepping = [...beyond, ...others];
+  return { ...answer, recovery: without(recovery), ...(stepping.length > 0 && { stepping }) };
 }
 
 /** Graphs in all epochs that have the claims of all questions, whichever is asked first. */
@@ -204,28 +194,20 @@ function* decideLeaders({ asked, limit }: Row): Generator<Progress, Leaders> {
   const first = joint === null ? both : takePart(both, model);
   const own = joint === null ? {} : { own: takePart(both, asked.own!) };
   const wider = findWiderScenario(asked.scenario, first, atMostOneLeads().name);
-  if (wider === null) return { widened: asked, decision: first, earlier: [], ...own };
+  if (wider === null) return { widened: asked, decision: first, ...own };
 
   // If two lead without a request, one may still give them the same epoch.
   const fixed = { ...fix(asked, wider), ...(wider.requests === 0 && { given: asked.given ?? [] }) };
   const again = yield* decideClaims(model, fixed, limit, { recorded: ofLeaders });
-  const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
-    again.verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
+  // A wider scenario must not hide a counterexample of the given one.
+  const isMissing = ({ claim }: Verdict): boolean =>
+    !again.verdicts.some((one) => one.claim === claim && isRefuted(one));
+  const decision = replaceResults(again, first.verdicts.filter(isRefuted).filter(isMissing));
   return {
     widened: { ...asked, scenario: wider },
-    decision: { ...again, ...(both.longPauses && { longPauses: both.longPauses }) },
-    earlier: (first.trial?.refutations ?? []).filter(isMissing),
+    decision: { ...decision, ...(both.longPauses && { longPauses: both.longPauses }) },
     ...own,
   };
-}
-
-function summarise({ widened, decision, earlier }: Leaders): Safety {
-  // If nobody leads within the bounds, they say nothing about the number of leaders.
-  const isUnearned = decision.verdicts.some(
-    ({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided",
-  );
-  const refutations = [...(decision.trial?.refutations ?? []), ...earlier];
-  return { widened, exploration: asWhole(decision), trial: { isUnearned, refutations, runs: [] } };
 }
 
 /** The second question; `undefined` if the protocol has no claims. */
@@ -238,31 +220,36 @@ function* decideOwnClaims({ asked, limit }: Row, leaders: Leaders): Generator<Pr
 }
 
 /** If epochs tell two leaders apart within bounds, looks for an old leader that stays just beyond them. */
-function* lookBeyondBounds({ limit }: Row, { widened, exploration, trial }: Safety): Generator<Progress, Trial> {
+function* lookBeyondBounds(
+  { limit }: Row,
+  widened: Entry,
+  exploration: Decision,
+): Generator<Progress, readonly Decision[]> {
   const entry = asExplored(widened, exploration);
   const { model, scenario } = entry;
   const isCut = exploration.stopped === null && exploration.cut > 0;
   // Infinite runs say nothing on a duplicating network: see `scenarioOf`.
-  if (!needsRuns(exploration.verdicts) || !isCut || scenario.network === "duplicating") return trial;
+  if (!needsRuns(exploration.verdicts) || !isCut || scenario.network === "duplicating") return [];
   const stepping = changed(model, { claims: steppingDownClaimsFor(entry) });
   const manner = { testsBounds: false, isTooLarge: true };
   const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
-  return beyond.verdicts.some(({ verdict }) => verdict === "violated") ? addRuns(trial, asWhole(beyond)) : trial;
+  return beyond.verdicts.some(isRefuted) ? [beyond] : [];
 }
 
-/** The third question. */
+/** The third question. If its answer is from the given scenario, the search in the wider one is among the `others`. */
 function* decideRecovery(
   { asked, limit }: Row,
-  { widened, exploration, trial }: Safety,
-): Generator<Progress, Pick<Answer, "recovery" | "trial">> {
+  widened: Entry,
+  exploration: Decision,
+): Generator<Progress, { readonly recovery: RecoveryEvidence; readonly others: readonly Decision[] }> {
   const entry = keepRecordedBounds(asExplored(widened, exploration), asked);
   const { scenario } = entry;
   const found = yield* decideRecoveryOf(entry, limit());
-  if (widened === asked || found.recovery === "never again") return { trial, recovery: without(found) };
+  if (widened === asked || found.recovery === "never again") return { recovery: found, others: [] };
   // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
   const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
-  if (given.recovery !== "never again") return { trial, recovery: without(found) };
-  return { trial: addRuns(trial, found.exploration), recovery: without(given) };
+  if (given.recovery !== "never again") return { recovery: found, others: [] };
+  return { recovery: given, others: [found.exploration] };
 }
 
 /** The bounds of an expected table add to the default ones, which a verdict on safety for all terms has dropped. */

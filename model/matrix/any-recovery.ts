@@ -11,13 +11,12 @@ import {
   stayingIn,
   steppingDownClaimsFor,
 } from "../catalogue/recoveries.ts";
-import { type EpochGraphs, findSource, isPartOf } from "../checker/decide/index.ts";
-import { type Decision, deciding, type Limits, type Progress, type Verdict } from "../checker/index.ts";
+import { asFoundFor, type EpochGraphs, isPartOf } from "../checker/decide/index.ts";
+import type { ClaimResult, Decision, Limits, Progress } from "../checker/index.ts";
 import { decideWithAcceptance, listStandIns } from "./accepted-leader.ts";
 import { asExplored } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
 import { chooseOptions } from "./effort.ts";
-import { decideWithCellOf } from "./recorded-cell.ts";
 
 /** Decides the claims of `check --recovers` in the scenario of an entry, and in its harder ones. Yields progress. */
 export function* decideRecoveryOf(
@@ -29,7 +28,7 @@ export function* decideRecoveryOf(
   const entry = lookedAtForRecovery(plain);
   const { scenario } = entry;
   const model = modelOf(entry);
-  const usual = chooseOptions(entry, limits, { keepsLimit, isRecovery: true });
+  const usual = chooseOptions(model, entry, limits, { keepsLimit, isRecovery: true });
   const recorded = entry.recorded?.recovery && {
     claims: model.claims.map(({ name }) => name),
     bounds: entry.recorded.recovery,
@@ -38,9 +37,7 @@ export function* decideRecoveryOf(
   const worst = entry.own?.claims.some(isLiveness) ? undefined : oneCanLeadAgain().name;
   const options = { ...usual, staysAfter: true, testsBounds: true, worst, recorded, reportsLongRun: needsLongWalks };
   const question = { model, scenario, options, refused: steppingDownClaimsFor(entry), bounds: {} };
-  const plan = (): Generator<Progress, Decision> =>
-    decideWithAcceptance(question, (asked) => deciding(asked, scenario, options));
-  return readEvidence(entry, yield* decideWithCellOf(entry, { model, limits, isRecovery: true }, plan));
+  return readEvidence(entry, yield* decideWithAcceptance(question));
 }
 
 /** Tells the graphs of an entry which claims recovery will ask for, if it does so in the same scenario. */
@@ -51,7 +48,7 @@ export function expectRecovery(graphs: EpochGraphs, { lookForRecovery: _, ...giv
   graphs.expect(model).expect(changed(model, { claims: listStandIns(steppingDownClaimsFor(entry)) }));
 }
 
-function readEvidence(entry: Entry, { trial, ...decision }: Decision): RecoveryEvidence {
+function readEvidence(entry: Entry, decision: Decision): RecoveryEvidence {
   const { word, because } = decideRecovery({
     recovery: decision.verdicts,
     others: [],
@@ -62,10 +59,10 @@ function readEvidence(entry: Entry, { trial, ...decision }: Decision): RecoveryE
   const wayBack = decision.verdicts.find((one) => one.wayBack)?.wayBack;
   // The cell of a failure has the scenario of that search, so a way back is one within its bounds.
   const verdicts = decision.verdicts.map(
-    ({ longWalk: _, wayBack: within, ...one }): Verdict =>
+    ({ longWalk: _, wayBack: within, ...one }): ClaimResult =>
       within && because !== null ? { ...one, verdict: "holds within bounds" } : one,
   );
-  const exploration = { ...decision, ...findSource(because ?? oneLeadsForGood().name, trial), verdicts };
+  const exploration = { ...asFoundFor(decision, because ?? oneLeadsForGood().name), verdicts };
   const counts = verdicts.map(({ claim, longRun, withRequests }) =>
     longRun
       ? 0

@@ -2,12 +2,13 @@
 
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
+import { isSteppingDown } from "../catalogue/leaders.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
-import { isOpenClaim, type LongRun, type TickBudget, tickBudgets } from "../checker/decide/index.ts";
-import type { Exploration, Scenario, Trace, Verdict } from "../checker/index.ts";
-import { type Answer, asAnyEntry, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
+import { addEvidence, isOpenClaim, type LongRun, type TickBudget, tickBudgets } from "../checker/decide/index.ts";
+import type { ClaimResult, Decision, Scenario, Trace, Verdict } from "../checker/index.ts";
+import { type Answer, asAnyEntry, asFound, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
 import {
   addRequests,
   type CellVerdicts,
@@ -18,14 +19,13 @@ import {
   type SafetyVerdicts,
 } from "./cell.ts";
 import { joinAnswers, type Leaders } from "./json-leaders.ts";
-import { shareCounterexamples } from "./shared-runs.ts";
-import { gatherVerdicts, listVerdicts, type Trial } from "./trial.ts";
+import { listResults, shareCounterexamples } from "./shared-runs.ts";
 
 /** The results for an entry: its safety, its recovery if that was explored, and the claims of the user's protocol. */
-export interface CellResult extends Evidence, Pick<Answer, "own" | "trial" | "isFaultHarmless"> {
+export interface CellResult extends Evidence, Pick<Answer, "own" | "isUnearned" | "stepping" | "isFaultHarmless"> {
   readonly recovery?: RecoveryEvidence;
   /** Of a built-in cell whose model has requests: how many can lead with them. */
-  readonly requested?: Evidence & Pick<Answer, "trial">;
+  readonly requested?: Evidence;
   /** The cells of the same row whose crises this one includes. */
   readonly milder?: readonly CellResult[];
 }
@@ -41,13 +41,14 @@ export function foundIn(
   const gathered = rows.filter(({ answer }) => answer.refusal === undefined);
   const all = gathered.map(({ entry, answer }): CellResult => {
     const recovery = recoveryEvidenceIn(answer, entry);
-    const { own, trial, isFaultHarmless, requested } = answer;
+    const { own, isUnearned, stepping, isFaultHarmless, requested } = answer;
     return {
-      ...(requested && { requested: { ...evidenceIn(requested, asAnyEntry(entry))!, trial: requested.trial! } }),
+      ...(requested && { requested: evidenceIn(requested, asAnyEntry(entry))! }),
       ...evidenceIn(answer, entry)!,
       ...(recovery && { recovery }),
       ...(own && { own }),
-      ...(trial && { trial }),
+      ...(isUnearned && { isUnearned }),
+      ...(stepping && { stepping }),
       ...(isFaultHarmless && { isFaultHarmless }),
     };
   });
@@ -77,21 +78,20 @@ export function searchedSafetyOf(found: CellResult): SafetyAnswer {
 }
 
 /** What is known about the recovery of an entry. The search for safety is missing with `--recovers`. */
-export interface RecoveryResult {
+export interface RecoveryResult extends Pick<Answer, "isUnearned" | "stepping"> {
   readonly recovery: RecoveryEvidence;
-  readonly exploration?: Exploration;
-  readonly trial?: Trial | undefined;
+  readonly exploration?: Decision;
 }
 
 /**
  * Whether an entry recovers. It is undecided if that is not known for a single one of the requests that were tried, or
  * if a longer fault has a long run.
  */
-export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): RecoveryAnswer {
+export function recoveryOf({ recovery, exploration, stepping = [], isUnearned }: RecoveryResult): RecoveryAnswer {
   const answer = decideRecovery({
     recovery: recovery.exploration.verdicts,
-    others: [...(trial?.runs ?? []), ...(exploration ? [exploration] : [])].flatMap(({ verdicts }) => verdicts),
-    isUnearned: trial?.isUnearned === true,
+    others: [...stepping, exploration].flatMap((decision) => decision?.verdicts ?? []),
+    isUnearned: isUnearned === true,
     // A user may declare epochs that no leader has. `decideWithAcceptance` then leaves out the claims about them.
     hasEpochs: recovery.entry.given === undefined && recovery.entry.model.epochs !== undefined,
     isMilder: recovery.entry.isMilder === true,
@@ -135,12 +135,17 @@ export function leadersOf(found: CellResult): Leaders {
   return joinAnswers(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 
-function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
-  const { entry, recovery, trial, requested } = found;
-  const verdicts = gatherVerdicts(found, recovery?.exploration, trial);
+/** Everything that decides how many can lead in a cell. */
+export function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
+  const { entry, exploration, recovery, stepping = [], requested } = found;
+  const searches = [...(recovery === undefined ? [] : [recovery.exploration]), ...stepping];
+  const safety = exploration.verdicts.filter(({ claim }) => !isSteppingDown(claim));
   return {
-    ...verdicts,
-    safety: addRequests(verdicts.safety, requested && listVerdicts(requested.exploration, requested.trial)),
+    crisis: entry.crisis!,
+    safety: addRequests(safety, requested?.exploration.verdicts),
+    runs: searches.flatMap(({ verdicts }) => verdicts.filter(({ claim }) => isSteppingDown(claim))),
+    isWhole: searches.every(({ stopped }) => stopped === null),
+    isUnearned: found.isUnearned === true,
     proved: findProvedClaim(entry, requested !== undefined),
     isPromised: isPromisedIn(entry),
     isOnePromised: isOnePromisedIn(entry),
@@ -148,33 +153,26 @@ function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
 }
 
 interface Shown {
-  readonly verdict: Verdict;
-  readonly exploration: Exploration;
-  /** The entry of that exploration: it may be a milder one. */
+  readonly verdict: ClaimResult;
+  /** The entry in which a command finds it: it may be a milder one. */
   readonly entry: Entry;
 }
 
 /**
- * The verdict on a claim with the counterexample to show: from the FIFO network if there is one, else from beyond
- * the bounds, from the original run, from a milder crisis, or with a request. Its length is known even if no trace was wanted.
+ * The result for a claim with the counterexample to show: from the FIFO network if there is one, else from the cell
+ * itself, from a milder crisis, or with a request. Its length is known even if no trace was wanted.
  */
 export function shownOf(found: CellResult, claim: string): Shown {
   const plain = [found, ...(found.milder ?? [])];
   const cells: readonly CellResult[] = [...plain, ...plain.flatMap(({ requested }) => requested ?? [])];
-  const all = cells.flatMap(({ entry, exploration, onFifo, recovery, trial }) => {
-    const searches = [
-      onFifo,
-      ...(trial?.refutations ?? []),
-      exploration,
-      recovery?.exploration,
-      ...(trial?.runs ?? []),
-    ];
-    return searches.flatMap((search) => {
-      const verdict = search?.verdicts.find((one) => one.claim === claim);
-      if (search === null || search === undefined || verdict === undefined) return [];
-      return { verdict, exploration: search, entry: search === onFifo ? entry : asExplored(entry, search) };
-    });
-  });
+  const all = cells.flatMap(({ own: _, ...cell }) =>
+    listResults(cell)
+      .filter((one) => one.claim === claim)
+      .map((one) => {
+        const easier = cell.onFifo?.verdicts.find((other) => other.claim === claim && other.verdict === "violated");
+        return { verdict: easier ? addEvidence(easier, cell.onFifo!) : one, entry: asFound(cell.entry, one) };
+      }),
+  );
   return all.find(({ verdict }) => verdict.verdict === "violated") ?? all[0]!;
 }
 

@@ -40,7 +40,7 @@ export interface CellVerdicts {
   readonly runs: readonly Found[];
   /** Whether `runs` were decided on all states within their bounds. */
   readonly isWhole: boolean;
-  /** Whether what holds within the bounds says nothing: see `trial.ts`. */
+  /** Whether what holds within the bounds says nothing, since no leader is replaced within them. */
   readonly isUnearned: boolean;
   /** The claim about the number of leaders that is proved: see `proved.ts`. */
   readonly proved?: string | undefined;

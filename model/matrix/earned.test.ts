@@ -9,12 +9,12 @@ import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
 import { lookedAtForRecovery, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { createFacts } from "../checker/decide/facts.ts";
 import { countWalkSteps, findFailover } from "../checker/decide/failover.ts";
-import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { isReplacedWithin } from "../checker/decide/replacement.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { hunt } from "../checker/hunt/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
+import { refuteBeyondBounds } from "../checker/test/support/refute.ts";
 import { plainName } from "../output/text/words.ts";
 import { type MapCell, mapOf } from "./map.ts";
 

@@ -5,7 +5,7 @@ import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { withClaims } from "../catalogue/leaders.ts";
 import { isFinished } from "../checker/decide/index.ts";
-import { type Decision, type Exploration, type Verdict, withWitnesses } from "../checker/index.ts";
+import { type ClaimResult, type Decision, withWitnesses } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { isSameClaim } from "../checker/semantics/same-claim.ts";
 
@@ -37,39 +37,19 @@ function describe({ witness, needs, relativeEpochs, mayForget, withoutRequests }
 /** The part of a joint decision that is about the claims of one of the two models. */
 export function takePart(both: Decision, model: Model): Decision {
   const claims = withWitnesses(checkModel(model, "matrix").claims);
-  const select = <T extends Exploration>(search: T): T => ({
-    ...search,
-    verdicts: claims.flatMap(({ name, under }): readonly Verdict[] => {
-      const found = search.verdicts.find(({ claim }) => claim === name);
-      if (found === undefined) return [];
-      const { witnessOf: _, ...verdict } = found;
-      const witnessOf = claims.filter(({ witness }) => witness?.name === name).map((one) => one.name);
-      // A namesake has the premises of the protocol, and the claims about leaders have none.
-      return [
-        { ...verdict, under, claimed: found.claimed && under.length > 0, ...(witnessOf.length > 0 && { witnessOf }) },
-      ];
-    }),
+  const verdicts = claims.flatMap(({ name, under }): readonly ClaimResult[] => {
+    const found = both.verdicts.find(({ claim }) => claim === name);
+    if (found === undefined) return [];
+    const { witnessOf: _, ...result } = found;
+    const witnessOf = claims.filter(({ witness }) => witness?.name === name).map((one) => one.name);
+    // A namesake has the premises of the protocol, and the claims about leaders have none.
+    const claimed = found.claimed && under.length > 0;
+    return [{ ...result, under, claimed, ...(witnessOf.length > 0 && { witnessOf }) }];
   });
-  const hasVerdicts = ({ verdicts }: Exploration): boolean => verdicts.length > 0;
-  const { trial, unmarked: _, ...part } = select(both);
-  const unmarked = both.unmarked?.filter((name) => claims.some((claim) => claim.name === name)) ?? [];
-  const isDecided = part.verdicts.every(
-    ({ verdict, isWholeWithoutRequests }) => verdict === "holds" || verdict === "violated" || isWholeWithoutRequests,
-  );
-  const { growth: __, covered: ___, ...finished } = part;
+  const { unmarked: all = [], ...part } = { ...both, verdicts };
+  const unmarked = all.filter((name) => claims.some((claim) => claim.name === name));
+  const isDecided = verdicts.every(({ evidence: { shows } }) => shows === "run" || shows === "all");
+  const { growth: _, covered: __, ...finished } = part;
   const isEnough = isDecided && !isFinished(both) && both.stopped !== "interrupted";
-  const decision: Decision = isEnough
-    ? { ...finished, stopped: "decided" }
-    : { ...part, ...(unmarked.length > 0 && { unmarked }) };
-  if (trial === undefined) return decision;
-  const [inAllEpochs, raised] = [trial.inAllEpochs, trial.raised].map((search) => search && select(search));
-  return {
-    ...decision,
-    trial: {
-      ...(trial.chance && { chance: trial.chance }),
-      ...(inAllEpochs && hasVerdicts(inAllEpochs) && { inAllEpochs }),
-      ...(raised && hasVerdicts(raised) && { raised }),
-      refutations: trial.refutations.map(select).filter(hasVerdicts),
-    },
-  };
+  return isEnough ? { ...finished, stopped: "decided" } : { ...part, ...(unmarked.length > 0 && { unmarked }) };
 }

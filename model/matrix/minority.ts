@@ -6,18 +6,11 @@ import { leads } from "../../spec/world.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { type Row, rows } from "../catalogue/index.ts";
 import { recoveryLooks } from "../catalogue/recovery-looks.ts";
-import { exploringInOneGraph, usualStatesOfACell } from "../checker/decide/index.ts";
+import { type Fitted, usualStatesOfACell } from "../checker/decide/index.ts";
 import { finish } from "../checker/explore/explore.ts";
-import {
-  bothWays,
-  calmScenario,
-  type ExploreOptions,
-  explore,
-  type Scenario,
-  type Verdict,
-  type VerdictName,
-} from "../checker/index.ts";
+import { bothWays, calmScenario, checkModel, type Scenario, type Verdict, type VerdictName } from "../checker/index.ts";
 import { findViolated } from "./cell.ts";
+import { decideFitted } from "./recorded.ts";
 
 /** With the sign ≤, a minority might elect beyond the bounds. */
 export type MinorityAnswer = "yes" | "no" | "no ≤" | "undecided";
@@ -45,13 +38,10 @@ const bothSides =
  * where the row has such a graph for a partition.
  */
 export function electsInMinority(row: Row): MinorityAnswer {
-  const { id, model, parameters } = row;
-  const verdict = searchWithinBounds(row);
-  const look = recoveryLooks[id]?.[partition.name];
-  if (verdict !== "holds within bounds" || look?.isOneGraph !== true) return answers[verdict];
-
-  const whole = finish(exploringInOneGraph(changed(look.model ?? model, { claims }), scenario, { parameters }));
-  return whole.verdicts[0]!.verdict === "holds" ? "no" : "no ≤";
+  const look = recoveryLooks[row.id]?.[partition.name];
+  const model = look?.model && checkModel(look.model, "matrix");
+  const lift = look?.isOneGraph ? ({ claims: [claims[0]!.name], by: "graph", model } as const) : undefined;
+  return answers[decideMinority(row, { lift })];
 }
 
 /** A sentence if a built-in algorithm has two leaders in a partition, and a search shows that a minority can elect one. */
@@ -61,14 +51,13 @@ export function describeMinority(entry: Entry, verdicts: readonly Verdict[]): st
   if (row === undefined || !isPartition || findViolated(verdicts, atMostOneLeads().name) === undefined)
     return undefined;
   // With the parameters of a user, the bounds of the row may leave the search without an end.
-  const verdict = searchWithinBounds({ ...row, parameters: entry.parameters }, { maxStates: usualStatesOfACell });
+  const verdict = decideMinority({ ...row, parameters: entry.parameters }, { way: { maxStates: usualStatesOfACell } });
   return verdict === "violated" ? bothSides : undefined;
 }
 
-function searchWithinBounds(
-  { model, parameters, bounds }: Row,
-  limits: Pick<ExploreOptions, "maxStates"> = {},
-): VerdictName {
-  const options = { ...limits, parameters, traces: false };
-  return explore(changed(model, { claims }), { ...scenario, bounds }, options).verdicts[0]!.verdict;
+function decideMinority({ model, parameters, bounds }: Row, { way = {}, lift }: Omit<Fitted, "scenario">): VerdictName {
+  const fitted = { scenario: { ...scenario, bounds }, way, lift };
+  const options = { traces: false, testsBounds: lift !== undefined };
+  const { verdicts } = finish(decideFitted({ model: changed(model, { claims }), parameters }, fitted, options));
+  return verdicts[0]!.verdict;
 }

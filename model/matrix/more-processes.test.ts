@@ -10,8 +10,8 @@ import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
 
 function decide(id: string, nodes: number, limits = {}): { word: string; mark: string } {
   const entry = enlargeEntry(catalogue.find((one) => one.id === id)!, nodes);
-  const { safety, trial } = finish(countingAmongMore(entry, limits));
-  const finding = safetyOf({ entry, ...safety, trial });
+  const { safety } = finish(countingAmongMore(entry, limits));
+  const finding = safetyOf({ entry, ...safety! });
   return { word: finding.word, mark: formatWithProof(markSafety(finding)) };
 }
 

@@ -6,9 +6,9 @@ import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { rows } from "../catalogue/rows.ts";
-import { deciding, type Exploration, type ExploreOptions, type Progress } from "../checker/index.ts";
-import { asWhole } from "./answer.ts";
-import type { Trial } from "./trial.ts";
+import { answering, asWidest } from "../checker/decide/index.ts";
+import type { ExploreOptions, Progress } from "../checker/index.ts";
+import type { Answer } from "./answer.ts";
 
 /** The most processes: with more, a single cell of Raft takes hours. */
 export const mostProcesses = 5;
@@ -16,12 +16,6 @@ export const mostProcesses = 5;
 const [alone, apart] = [atMostOneLeads().name, epochsTellLeadersApart().name];
 
 type Limits = Pick<ExploreOptions, "signal" | "memory">;
-
-/** The search that has seen most, and what else decides the cell. */
-interface Searches {
-  readonly safety: { readonly exploration: Exploration; readonly onFifo: null };
-  readonly trial: Trial;
-}
 
 /** A cell with more processes. It has the default bounds of its row, unless it needs none with three processes. */
 export function enlargeEntry(entry: Entry, nodes: number): Entry {
@@ -40,11 +34,9 @@ export function enlargeEntry(entry: Entry, nodes: number): Entry {
 }
 
 /** Decides how many can lead. Whether epochs protect a store is searched only where no proof says so. Yields progress. */
-export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Progress, Searches> {
+export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Progress, Answer> {
   const { model, scenario, parameters } = entry;
   const claims = [alone, ...(findProvedClaim(entry) === undefined ? [apart] : [])];
   const options = { ...limits, parameters, claims, testsBounds: true, triesRequests: false };
-  const decision = yield* deciding(model, scenario, options);
-  const trial = { isUnearned: false, refutations: decision.trial?.refutations ?? [], runs: [] };
-  return { safety: { exploration: asWhole(decision), onFifo: null }, trial };
+  return { safety: { exploration: asWidest(yield* answering(model, scenario, options)), onFifo: null } };
 }

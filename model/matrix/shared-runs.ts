@@ -3,26 +3,24 @@
 import type { Model } from "../../spec/model.ts";
 import { changed, type Evidence } from "../catalogue/entry.ts";
 import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { countRuns, isPartlyPromised, isPartOf, widenScenario } from "../checker/decide/index.ts";
-import type { Decision, Exploration } from "../checker/index.ts";
+import { countRuns, isPartlyPromised, isPartOf, isRefuted, widenScenario } from "../checker/decide/index.ts";
+import { type ClaimResult, canonical, type Decision } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
 import { listLackingRestart } from "./assumed-restart.ts";
 
-type Cell = Evidence & Pick<Answer, "own" | "trial"> & { readonly recovery?: RecoveryEvidence };
+type Cell = Evidence & Pick<Answer, "own" | "stepping"> & { readonly recovery?: RecoveryEvidence };
 
 /** A cell with the counterexamples of all its searches, and of those of milder cells, taken again for each open claim. */
 export function shareCounterexamples<T extends Cell>(cell: T, milder: readonly Cell[]): T {
-  const searches = [cell, ...milder].flatMap(listSearches);
-  const { entry, own, recovery, trial = { isUnearned: false, refutations: [], runs: [] } } = cell;
-  const { trial: added, ...exploration } = countAllRuns(entry.model, cell.exploration, searches);
-  const runs = recovery && countAllRuns(modelOf(recovery.entry), recovery.exploration, searches, false);
+  const found = [...new Set([cell, ...milder].flatMap(listResults))];
+  const { entry, own, recovery } = cell;
+  const runs = recovery && countAllRuns(modelOf(recovery.entry), recovery.exploration, found, false);
   const longRun = recovery && (recovery.longRun ?? findMilderLongRun(recovery, milder));
   return {
     ...cell,
-    exploration,
-    trial: { ...trial, refutations: [...trial.refutations, ...(added?.refutations ?? [])] },
-    ...(own && { own: countAllRuns(entry.own!, own, searches) }),
+    exploration: countAllRuns(entry.model, cell.exploration, found),
+    ...(own && { own: countAllRuns(entry.own!, own, found) }),
     ...(runs && {
       recovery: {
         ...recovery,
@@ -45,14 +43,14 @@ function findMilderLongRun({ entry }: RecoveryEvidence, milder: readonly Cell[])
 }
 
 /**
- * A decision with the counterexamples of other searches.
+ * A decision with the counterexamples of other results.
  *
  * @param mayWiden - whether a run also counts if it needs more requests or a longer fault
  */
 export function countAllRuns(
   model: Model,
   decision: Decision,
-  searches: readonly Exploration[],
+  results: readonly ClaimResult[],
   mayWiden = true,
 ): Decision {
   const { scenario } = decision;
@@ -66,32 +64,23 @@ export function countAllRuns(
     unfit.length === 0
       ? checked
       : changed(checked, { claims: checked.claims.filter(({ name }) => !unfit.includes(name)) });
-  return searches.reduce((known: Decision, search) => {
-    const where = mayWiden ? { ...decision, scenario: widenScenario(scenario, search.scenario) } : decision;
-    return countRuns(complete, known, [search], where);
+  const runs = results
+    .filter(isRefuted)
+    .map((result) => ({ result, where: mayWiden ? widenScenario(scenario, result.evidence.scenario) : scenario }));
+  // The runs that need no further option come first.
+  const places = new Map([scenario, ...runs.map(({ where }) => where)].map((one) => [canonical(one), one]));
+  return [...places].reduce((known, [key, place]) => {
+    const some = runs.filter(({ where }) => canonical(where) === key).map(({ result }) => result);
+    return countRuns(complete, known, some, place);
   }, decision);
 }
 
-/** The searches of a decision, each with only the verdicts whose traces belong to its scenario. */
-export function splitDecision(
-  decision: Decision,
-  refutations: readonly Exploration[] = decision.trial?.refutations ?? [],
-): readonly Exploration[] {
-  const isElsewhere = (claim: string): boolean => refutations.some(({ verdicts }) => verdicts[0]!.claim === claim);
-  return [{ ...decision, verdicts: decision.verdicts.filter(({ claim }) => !isElsewhere(claim)) }, ...refutations];
-}
-
-/** All searches of a cell. */
-export function listSearches({
+/** All results of a cell. */
+export function listResults({
   exploration,
-  trial,
   own,
   recovery,
-}: Answer & Pick<Evidence, "exploration">): readonly Exploration[] {
-  return [
-    ...splitDecision(exploration, trial?.refutations),
-    ...(own === undefined ? [] : splitDecision(own)),
-    ...(recovery === undefined ? [] : [recovery.exploration]),
-    ...(trial?.runs ?? []),
-  ];
+  stepping = [],
+}: Pick<Answer, "own" | "recovery" | "stepping"> & Pick<Evidence, "exploration">): readonly ClaimResult[] {
+  return [exploration, own, recovery?.exploration, ...stepping].flatMap((decision) => decision?.verdicts ?? []);
 }

@@ -1,15 +1,16 @@
 /** The answers if nothing fails, but the processes start one by one. In all cells of the matrix they start together. */
 
 import { changed, type Entry } from "../catalogue/entry.ts";
-import { optionsOf } from "../catalogue/explore-entry.ts";
+import { fitSafety } from "../catalogue/fitted.ts";
 import { catalogue } from "../catalogue/index.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { modelOf } from "../catalogue/recoveries.ts";
-import { explore } from "../checker/index.ts";
+import { finish } from "../checker/explore/explore.ts";
 import { decideRecovery, decideSafety } from "./cell.ts";
 import { type Mark, markRecovery, markSafety } from "./marks.ts";
+import { decideFitted } from "./recorded.ts";
 
 /** The calm entry of a row of the matrix, with a staggered start. */
 export function findStaggeredEntry(row: string): Entry {
@@ -21,7 +22,7 @@ export function findStaggeredEntry(row: string): Entry {
 export function markStaggeredStart(row: string): readonly [safety: Mark, recovery: Mark] {
   const entry = findStaggeredEntry(row);
   const model = changed(entry.model, { claims: [...leadersClaims(), ...modelOf(entry).claims] });
-  const { verdicts } = explore(model, entry.scenario, { ...optionsOf(entry), traces: false });
+  const { verdicts } = finish(decideFitted({ ...entry, model }, fitSafety(entry), { traces: false }));
   // Nothing here tries whether a bound leaves enough room, so what holds only within bounds counts as undecided.
   const isUnearned = true;
   const safety = decideSafety({

@@ -13,7 +13,6 @@ import { addRequests, readVerdict } from "./cell.ts";
 import { foundIn, recoveryOf, safetyOf, shownOf } from "./cell-result.ts";
 import { decideEntry } from "./findings.ts";
 import { mapOf } from "./map.ts";
-import { listVerdicts } from "./trial.ts";
 import { decideWithRequests } from "./with-requests.ts";
 
 const cells = catalogue.filter((entry) => entry.row !== null && leavesOutRequests(entry));
@@ -21,12 +20,12 @@ const pins = { file: requestsFile, keys: cells.map(({ id }) => id) };
 const plain = mapOf(pinned, pinnedRecoveries);
 
 function writePin(cell: Entry, answer: Answer): RequestsPin {
-  const found = listVerdicts(answer.safety!.exploration, answer.trial);
+  const found = answer.safety!.exploration.verdicts;
   const verdicts = leadersClaims().map(({ name }) => [name, readVerdict({ isUnearned: false }, found, name)]);
   const recovery = recoveryEvidenceIn(answer, asAnyEntry(cell));
   return {
     verdicts: Object.fromEntries(verdicts),
-    ...(recovery && { recovery: recoveryOf({ recovery, trial: answer.trial }) }),
+    ...(recovery && { recovery: recoveryOf({ ...answer, recovery }) }),
   };
 }
 

@@ -33,6 +33,6 @@ export function* decideWithRequests(
   const answer = yield* decideAnyEntry(entry, asksRecovery, { maxStates: usualStatesOfACell, ...limits });
   const recovery = recoveryEvidenceIn(answer, entry);
   const { recovery: _, ...safety } = answer;
-  const recovers = recovery !== undefined && recoveryOf({ recovery, trial: answer.trial }).word === "recovers";
+  const recovers = recovery !== undefined && recoveryOf({ ...answer, recovery }).word === "recovers";
   return recovers && plain.recovery === "recovers" ? safety : answer;
 }

@@ -4,20 +4,17 @@ import { getHeapStatistics } from "node:v8";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import {
+  type ClaimResult,
   type DecideOptions,
   type Decision,
-  decide,
-  decidePromises,
-  findSource,
   isPartlyPromised,
   judge,
   type Reason,
 } from "../checker/decide/index.ts";
 import { listDecisiveSteps } from "../checker/explore/decisive-steps.ts";
 import { StepError } from "../checker/explore/exception.ts";
-import { finish } from "../checker/explore/explore.ts";
-import type { Exploration, Verdict } from "../checker/explore/result.ts";
-import { deciding } from "../checker/index.ts";
+import type { Verdict } from "../checker/explore/result.ts";
+import { decide } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
 import { circumstances, type Scenario } from "../checker/semantics/scenario.ts";
@@ -82,10 +79,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   });
   const judgement = judge(result, { demanded: options.claims ?? [] });
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
-  if (failed !== undefined) {
-    const source = findSource(failed.claim, result.trial) ?? result;
-    throw createFailure(describeViolation(complete, failed, source, options.diagram), result);
-  }
+  if (failed !== undefined) throw createFailure(describeViolation(complete, failed, options.diagram), result);
   if (judgement.outcome === "passed") {
     const listedClaims = options.claims === undefined ? complete.claims.map(({ name }) => name) : [];
     const uncounted = listedClaims.filter((name) => !claims.includes(name));
@@ -144,13 +138,7 @@ function decideOrExplain(model: Model, scenario: Scenario, areNamed: boolean, op
     if (areNamed || !model.claims.some((claim) => isPartlyPromised(claim, scenario, model)))
       return decide(model, scenario, options);
     // The first violation may break no promise, so the other claims still need their verdicts.
-    const whole = decide(model, scenario, { ...options, endAtViolation: false });
-    const { claims: _, ...again } = options;
-    return finish(
-      decidePromises(model, whole, {
-        decide: (promised, part, fairness) => deciding(promised, part, { ...again, fairness, endAtViolation: false }),
-      }),
-    );
+    return decide(model, scenario, { ...options, endAtViolation: false, prefersPromised: () => true });
   } catch (error) {
     throw error instanceof StepError ? explainException(error) : error;
   }
@@ -170,9 +158,9 @@ export function measureHeap(): number {
   return used / limit;
 }
 
-function describeViolation(model: Model, verdict: Verdict, result: Exploration, diagram?: string): readonly string[] {
-  const { claim, kind, trace } = verdict;
-  const { scenario, states, algorithm } = result;
+function describeViolation(model: Model, verdict: ClaimResult, diagram?: string): readonly string[] {
+  const { claim, kind, trace, evidence } = verdict;
+  const { scenario, states, algorithm } = evidence;
   const name = printable(claimInWords(claim, kind));
   const again = [
     "",

@@ -1,8 +1,9 @@
 /** What is recorded about the recovery of a cell, and which test compares it. */
+
+import { isElsewhere } from "../../checker/decide/index.ts";
 import type { Verdict } from "../../checker/index.ts";
-import { isOnePass } from "../../matrix/brief.ts";
-import { type CellResult, countStepsToTwo } from "../../matrix/cell-result.ts";
-import { gatherVerdicts } from "../../matrix/trial.ts";
+import { type CellResult, countStepsToTwo, verdictsOf } from "../../matrix/cell-result.ts";
+import { isOnePass } from "../../matrix/recorded.ts";
 import type { Entry } from "../entry.ts";
 import { pinnedRecoveries, type RecoveryPin } from "../pins.ts";
 import type { RecoveryEvidence } from "../recoveries.ts";
@@ -26,8 +27,9 @@ export function isLeftToCommand(entry: Entry): boolean {
 /** The record of a cell whose recovery was explored. */
 export function recoveryPinOf(found: CellResult, { recovery, exploration }: RecoveryEvidence): RecoveryPin {
   const { states, cut, verdicts } = exploration;
-  const { isWhole, isUnearned } = gatherVerdicts(found, exploration, found.trial);
-  const tried = [...(found.trial?.refutations ?? []), ...(found.trial?.runs ?? [])].flatMap((one) => one.verdicts);
+  const { isWhole, isUnearned } = verdictsOf(found);
+  const beyond = found.exploration.verdicts.filter((one) => isElsewhere(one, found.exploration.scenario));
+  const tried = [...beyond, ...(found.stepping ?? []).flatMap((one) => one.verdicts)];
   const stepsToTwo = countStepsToTwo(found);
   return {
     ...{ recovery, states, cut, verdicts: Object.fromEntries(verdicts.map(describeVerdict)) },

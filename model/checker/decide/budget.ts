@@ -11,8 +11,10 @@ import { type Limits, usualMostStates } from "../state-space/limits.ts";
  * - `check`: a single question. `maxStates` limits every search
  * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
  * - `glance`: the same, but no search goes beyond it
+ * - `hunt`: only the first search and a hunt, to report a common bug before a table is begun
+ * - `page`: only the fitted search of a built-in algorithm, and the tests of its bounds
  */
-export type Effort = "check" | "cell" | "glance";
+export type Effort = "check" | "cell" | "glance" | "hunt" | "page";
 
 export interface Budget {
   /** The states of the first search, and of one in a scenario that no verdict needs. */
@@ -82,7 +84,8 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
     moves: Math.min(10_000, movesForAState * states),
     longMoves: Math.max(states, Math.min(usualStatesOfACell, movesForAState * states)),
   };
-  if (effort === "glance" || times < 1) return glance;
+  if (effort === "hunt") return { ...glance, moves: glance.longMoves };
+  if (effort !== "cell" || times < 1) return glance;
   const work = 10_000 * times;
   const whole = Math.min(usualMostStates, 100 * states);
   return { ...glance, whole, graph: 20 * states, inSets: mostStatesInSets, work, patience: work };

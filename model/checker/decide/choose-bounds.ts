@@ -51,7 +51,7 @@ export function* chooseBounds(inquiry: Inquiry, { rung, claims }: Question): Gen
 function* findFirstGrowth(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, Growth | null> {
   const { scenario } = rung;
   const { nodes, bounds } = scenario;
-  const growths = inquiry.findings.listEvidence(rung).flatMap(({ search }) => search.growth ?? []);
+  const growths = inquiry.findings.listSearches(rung).flatMap(({ search }) => search.growth ?? []);
   const seen = growths.find(({ of }) => of === undefined);
   // Walks can miss a rise that needs rare timing. On a slow network, elections fail again and again.
   const slow = { ...calmScenario, nodes, bounds: { inflight: 2 * nodes * nodes, ...bounds } };

@@ -5,15 +5,15 @@
  * then say how far that answer reaches. The counts are those of the last search that has seen all states.
  */
 import type { Claim } from "../../../spec/claim.ts";
-import type { Model } from "../../../spec/model.ts";
 import { identifyClaim } from "../../../spec/titles.ts";
-import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
 import { isClaimedIn, lacksNeed, markUntested } from "../explore/tested.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { canonical } from "../util/canonical-json.ts";
-import { type Decision, keepOnly, leaveUndecided, type Trial } from "./decision.ts";
+import { type Decision, leaveUndecided } from "./decision.ts";
+import { addEvidence, type ClaimResult, nameMethod, readShown } from "./evidence.ts";
 import { isPartOf } from "./facts.ts";
-import type { Evidence, Finding } from "./findings.ts";
+import type { Finding, RungSearch } from "./findings.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
 import { addRequests, countRequests } from "./with-requests.ts";
@@ -24,18 +24,19 @@ export function conclude(inquiry: Inquiry): Decision {
   const sources = claims.map((claim) => findSource(inquiry, claim));
   const main = chooseMain(inquiry, sources);
   const isCombined = sources.some((one) => one !== undefined && one.search !== main && isHere(inquiry, one));
-  const namesMethod = isCombined || (!inquiry.isOneSearch && !["breadth", "diagrams"].includes(classify(main)));
+  const namesMethod = isCombined || (!inquiry.isOneSearch && !["breadth", "diagrams"].includes(nameMethod(main)));
   const plain = claims.map((claim, i) => writeVerdict(inquiry, claim, sources[i], namesMethod));
-  const tested = markTested(inquiry, plain, sources);
+  const results = markAgain(inquiry, plain).map((verdict, i) => backUp(verdict, sources[i], main));
+  const tested = demandWitnesses(results, sources);
   const verdicts = tested.map((verdict, i) => addRequests(inquiry, claims[i]!, verdict));
 
-  const searches = findings.listEvidence(given).map(({ search }) => search);
+  const searches = findings.listSearches(given).map(({ search }) => search);
   const stopped = explainStop(inquiry, main);
   const { growth: _, ...counts } = main;
   const growth = isFinished({ stopped }) ? undefined : searches.findLast((one) => one.growth)?.growth;
   const unused = [...new Set(searches.flatMap((one) => one.unused ?? []))];
   const covered = isFinished({ stopped }) ? undefined : findCovered(inquiry);
-  const trial = describeTrial(inquiry, sources, verdicts);
+  const failover = readFailover(inquiry, sources);
   const requests = countRequests(inquiry, verdicts);
   return {
     ...counts,
@@ -47,7 +48,7 @@ export function conclude(inquiry: Inquiry): Decision {
     ...(unused.length > 0 && { unused }),
     ...(growth && { growth }),
     ...(covered && { covered }),
-    ...(trial && { trial }),
+    ...(failover && { failover }),
     ...(requests && { requests }),
   };
 }
@@ -78,12 +79,12 @@ function findSource(inquiry: Inquiry, { name }: Claim): Finding | undefined {
   return best ?? (answer?.scope === "untested" && answer.kind === "bounded" ? undefined : answer);
 }
 
-function hasFaultsOf({ given }: Inquiry, { search }: Evidence): boolean {
+function hasFaultsOf({ given }: Inquiry, { search }: RungSearch): boolean {
   return canonical({ ...search.scenario, bounds: {} }) === canonical({ ...given.scenario, bounds: {} });
 }
 
 /** Whether a search has run in the given scenario, or within further bounds that its verdicts name. */
-function isHere({ given }: Inquiry, { search, bounds = {} }: Evidence): boolean {
+function isHere({ given }: Inquiry, { search, bounds = {} }: RungSearch): boolean {
   return (
     canonical(search.scenario) === canonical({ ...given.scenario, bounds: { ...given.scenario.bounds, ...bounds } })
   );
@@ -91,13 +92,13 @@ function isHere({ given }: Inquiry, { search, bounds = {} }: Evidence): boolean 
 
 /** The search whose counts the decision has. */
 function chooseMain(inquiry: Inquiry, sources: readonly (Finding | undefined)[]): Exploration {
-  const all = inquiry.findings.listEvidence(inquiry.given);
+  const all = inquiry.findings.listSearches(inquiry.given);
   const wide = all.filter((one) => one.scope !== "narrow" && one.scope !== "chosen");
   const here = wide.filter((one) => isHere(inquiry, one));
-  const isWhole = ({ search }: Evidence): boolean => search.stopped === null;
-  const isUsed = ({ search }: Evidence): boolean => sources.some((source) => source?.search === search);
-  const isPlain = ({ search }: Evidence): boolean => !search.relativeEpochs && !search.isOneGraph && !search.rounds;
-  const furthest = (some: readonly Evidence[]): Evidence | undefined =>
+  const isWhole = ({ search }: RungSearch): boolean => search.stopped === null;
+  const isUsed = ({ search }: RungSearch): boolean => sources.some((source) => source?.search === search);
+  const isPlain = ({ search }: RungSearch): boolean => !search.relativeEpochs && !search.isOneGraph && !search.rounds;
+  const furthest = (some: readonly RungSearch[]): RungSearch | undefined =>
     some.toSorted((a, b) => a.search.states - b.search.states).at(-1);
   const uncut = all.filter(({ search }) => search.exhaustive && hasFaultsOf(inquiry, { ...all[0]!, search }));
   const whole = here.findLast(isWhole) ?? wide.filter(isUsed).findLast(isWhole) ?? uncut.at(-1);
@@ -110,7 +111,7 @@ function chooseMain(inquiry: Inquiry, sources: readonly (Finding | undefined)[])
 
 /** Whether the given scenario has said all that it can about each claim. Bounds of the checker's choice do not count. */
 function isAnswered({ claims, findings, given }: Inquiry): boolean {
-  const hasEnded = findings.listEvidence(given).some(({ search, scope }) => scope !== "narrow" && isFinished(search));
+  const hasEnded = findings.listSearches(given).some(({ search, scope }) => scope !== "narrow" && isFinished(search));
   const hasAnswer = (claim: Claim): boolean =>
     findings.list(claim.name, "run").length > 0 ||
     (findings.findAnswer(claim.name, given)?.scope ?? "chosen") !== "chosen";
@@ -121,7 +122,7 @@ function isAnswered({ claims, findings, given }: Inquiry): boolean {
 
 /** A search that has seen all states may still leave a claim undecided, as one with merged gaps does. */
 function isLeftOpen(findings: Inquiry["findings"], { name }: Claim, given: Inquiry["given"]): boolean {
-  const { search, scope } = findings.listEvidence(given)[0]!;
+  const { search, scope } = findings.listSearches(given)[0]!;
   return scope === "given" && search.stopped === null && search.verdicts.some(({ claim }) => claim === name);
 }
 
@@ -134,7 +135,7 @@ function explainStop(inquiry: Inquiry, main: Exploration): Exploration["stopped"
 
 /** The greatest chosen bounds within which all states were explored. */
 function findCovered({ findings, given }: Inquiry): Decision["covered"] {
-  const ended = findings.listEvidence(given).filter(({ search, bounds }) => bounds && search.stopped === null);
+  const ended = findings.listSearches(given).filter(({ search, bounds }) => bounds && search.stopped === null);
   const last = ended.findLast(({ scope }) => scope === "chosen") ?? ended.at(-1);
   return last && { bounds: last.bounds!, states: last.search.states };
 }
@@ -157,7 +158,7 @@ function writeVerdict(inquiry: Inquiry, claim: Claim, source: Finding | undefine
     return { ...origin, ...verdict, ...witnessOf, ...(isChosen && { bounds: source.bounds! }), ...hints };
   }
   // The first search knows what a claim needs, such as leaders with epochs.
-  const first = findings.listEvidence(given)[0]!.search.verdicts.find((one) => one.claim === name);
+  const first = findings.listSearches(given)[0]!.search.verdicts.find((one) => one.claim === name);
   const claimed = isClaimedIn(
     claim,
     { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) },
@@ -175,70 +176,49 @@ function isCleared({ findings }: Inquiry, name: string, { scenario }: NonNullabl
 /** The kind of the search, and for a violation what it takes to run that again. */
 function describeOrigin({ search, verdict, kind, bounds }: Finding): Pick<Verdict, "decidedBy" | "foundWith"> {
   const { symmetry, relativeEpochs, states, walks } = search;
-  const decidedBy = bounds === undefined ? classify(search) : "bounded";
+  const decidedBy = bounds === undefined ? nameMethod(search) : "bounded";
   const isSearched = kind === "run" && verdict.kind !== "sometimes" && verdict.decidedBy === undefined;
   return { decidedBy, ...(isSearched && { foundWith: { symmetry, relativeEpochs, states, ...(walks && { walks }) } }) };
 }
 
-function classify({ strategy, rounds, symmetry, relativeEpochs }: Exploration): DecidedBy {
-  if (strategy === "walk") return "walks";
-  if (strategy === "diagrams") return rounds === true ? "rounds" : "diagrams";
-  return symmetry || relativeEpochs ? "representatives" : "breadth";
+/** A verdict with the search that has given it. An open one gets the search whose counts the decision has. */
+function backUp(verdict: Verdict, source: Finding | undefined, main: Exploration): ClaimResult {
+  if (source === undefined) return addEvidence(verdict, main);
+  const chosenBy = source.bounds !== undefined ? "checker" : source.scope === "given" ? "caller" : "model";
+  const { evidence } = addEvidence(verdict, source.search, readShown(verdict, chosenBy));
+  const method = source.bounds === undefined ? evidence.method : "bounded";
+  return { ...verdict, evidence: { ...evidence, method, ...(source.isFitted && { isFitted: true }) } };
 }
 
-/**
- * Says which claims were not tested. A claim and its witness may have been decided by different searches. But within
- * other bounds than the caller's, only a witness within them counts.
- */
-function markTested(
-  inquiry: Inquiry,
-  verdicts: readonly Verdict[],
-  sources: readonly (Finding | undefined)[],
-): readonly Verdict[] {
-  const { model, claims, given, parameters } = inquiry;
-  const marked = markAgain(model, claims, { scenario: given.scenario, parameters }, verdicts);
-  return marked.map((one, i): Verdict => {
-    const source = sources[i];
-    const lack = source?.kind === "bounded" && source.scope !== "given" ? source.verdict.notTested : undefined;
-    const witness = verdicts.find(({ claim }) => lack !== undefined && "witness" in lack && claim === lack.witness);
-    if (witness?.verdict !== "holds") return one;
-    return source!.scope === "chosen" || witness.claimed ? leaveUndecided(one) : verdicts[i]!;
-  });
-}
-
-/** Says again which claims were not tested, by the verdicts on their witnesses. */
-export function markAgain(
-  model: Model,
-  claims: readonly Claim[],
-  { scenario, parameters }: Pick<Exploration, "scenario" | "parameters">,
-  verdicts: readonly Verdict[],
-): readonly Verdict[] {
+/** Says again which claims were not tested, since a claim and its witness may have been decided by different searches. */
+function markAgain({ model, claims, given, parameters }: Inquiry, verdicts: readonly Verdict[]): readonly Verdict[] {
+  const { scenario } = given;
   const configurations = configurationsOf(model, scenario.nodes, parameters);
   const marked = markUntested(verdicts, claims, { scenario, configurations });
   return verdicts.map((verdict, i) => (lacksNeed(verdict) ? verdict : marked[i]!));
 }
 
-/** The searches in other scenarios than the given one, each with the verdicts that come from it. */
-function describeTrial(
-  inquiry: Inquiry,
+/** Within other bounds than the caller's, only a witness within them tests a claim. */
+function demandWitnesses(
+  results: readonly ClaimResult[],
   sources: readonly (Finding | undefined)[],
-  verdicts: readonly Verdict[],
-): Trial | undefined {
-  const { findings, given, claims, hasDefaultBounds } = inquiry;
-  const elsewhere = sources.flatMap((source, i) =>
-    source === undefined || isHere(inquiry, source) ? [] : [{ ...source, verdict: verdicts[i]! }],
-  );
-  const join = (some: readonly Finding[]): Exploration | undefined =>
-    some.length === 0 ? undefined : { ...some[0]!.search, verdicts: some.map(({ verdict }) => verdict) };
-  const refutations = elsewhere.filter(({ kind }) => kind === "run").map((one) => keepOnly(one.search, one.verdict));
-  const inAllEpochs = join(elsewhere.filter(({ kind }) => kind === "all"));
-  const raised = join(elsewhere.filter(({ kind }) => kind === "bounded" || kind === "cut"));
-  const answers = claims.flatMap((claim, i) =>
-    sources[i]?.kind === "run" ? [] : (findings.findAnswer(claim.name, given) ?? []),
-  );
-  const bounded = hasDefaultBounds ? answers.filter(({ kind }) => kind === "bounded") : [];
-  const isMissing = bounded.some(({ scope }) => scope === "untested");
-  const chance = bounded.some(({ scope }) => scope !== "chosen") && !inquiry.isOver && (isMissing ? "missing" : "had");
-  if (elsewhere.length === 0 && chance === false) return undefined;
-  return { ...(inAllEpochs && { inAllEpochs }), ...(chance && { chance }), ...(raised && { raised }), refutations };
+): readonly ClaimResult[] {
+  return results.map((one, i) => {
+    const source = sources[i];
+    const lack = source?.kind === "bounded" && source.scope !== "given" ? source.verdict.notTested : undefined;
+    const witness = results.find(({ claim }) => lack !== undefined && "witness" in lack && claim === lack.witness);
+    if (witness?.verdict !== "holds") return one;
+    return source!.scope === "chosen" || witness.claimed ? leaveUndecided(one) : { ...one, notTested: lack! };
+  });
+}
+
+/** Whether the default bounds have passed their test; `undefined` if no verdict depends on that. */
+function readFailover(inquiry: Inquiry, sources: readonly (Finding | undefined)[]): Decision["failover"] {
+  const { findings, given, claims, hasDefaultBounds, isOver } = inquiry;
+  const scopes = claims
+    .flatMap((claim, i) => (sources[i]?.kind === "run" ? [] : (findings.findAnswer(claim.name, given) ?? [])))
+    .filter(({ kind, scope }) => kind === "bounded" && scope !== "chosen")
+    .map(({ scope }) => scope);
+  if (!hasDefaultBounds || isOver || scopes.length === 0) return undefined;
+  return scopes.includes("untested") ? "missing" : "had";
 }

@@ -4,7 +4,6 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { finish } from "../explore/explore.ts";
 import { dropOptions, readInput } from "../explore/input.ts";
-import type { Verdict } from "../explore/result.ts";
 import { markUncalled } from "../explore/tested.ts";
 import { checkModel } from "../semantics/check-model.ts";
 import { checkScenario } from "../semantics/check-scenario.ts";
@@ -13,11 +12,14 @@ import { checkLimits, type Progress } from "../state-space/limits.ts";
 import { conclude, listVerdictsSoFar } from "./conclude.ts";
 import { countRuns } from "./count-runs.ts";
 import type { Decision } from "./decision.ts";
+import { isElsewhere } from "./evidence.ts";
 import { areAlike } from "./facts.ts";
 import { Inquiry } from "./inquiry.ts";
 import { addNotes, noteGrowth } from "./notes.ts";
 import { type DecideOptions, decideKeys } from "./options.ts";
 import { followPlan } from "./plan.ts";
+import { decidePromises } from "./store-promises.ts";
+import { addTrial } from "./trial.ts";
 
 export type { DecideOptions };
 
@@ -53,32 +55,44 @@ export function* deciding<V extends Vocabulary>(
   scenario: Scenario,
   options: DecideOptions = {},
 ): Generator<Progress, Decision> {
-  return yield* decidingAloud(model, scenario, options);
+  return addTrial(yield* answering(model, scenario, options));
 }
 
-/** Does the same as {@link deciding}. Before it yields, it tells the verdicts so far, which later steps may change. */
-export function* decidingAloud<V extends Vocabulary>(
+/** Does the same, and leaves out the field `trial`. The commands, the pages and the functions for tests all call this. */
+export function* answering<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
   options: DecideOptions,
-  tell?: (verdicts: readonly Verdict[]) => void,
 ): Generator<Progress, Decision> {
   const complete = checkModel<Vocabulary>(model, "decide");
   const unknown = readInput(complete, scenario, options, "decide", decideKeys);
   checkScenario(complete, scenario);
   checkLimits(options);
-  const inquiry = new Inquiry(complete, dropOptions(scenario), options);
+  const whole = yield* inquire(new Inquiry(complete, dropOptions(scenario), options));
+  // The files, the threads and the page belong to the whole scenario.
+  const { claims, checkpoints, resume, disk, crew, profile, fitted, onVerdicts, ...forParts } = options;
+  const decision = yield* decidePromises(complete, whole, options, (promised, part, fairness) =>
+    inquire(new Inquiry(promised, part, { ...forParts, fairness, symmetry: false, endAtViolation: false })),
+  );
+  const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
+  return { ...decision, ...(unused.length > 0 && { unused }) };
+}
+
+function* inquire(inquiry: Inquiry): Generator<Progress, Decision> {
   for (const progress of followPlan(inquiry)) {
-    tell?.(listVerdictsSoFar(inquiry));
+    inquiry.options.onVerdicts?.(listVerdictsSoFar(inquiry));
     yield addGrowth(inquiry, progress);
   }
-  let decision = inquiry.refusals.explain(yield* noteGrowth(inquiry, conclude(inquiry)));
-  // A counterexample counts for every claim that it violates.
-  for (const search of [decision, ...(decision.trial?.refutations ?? [])])
-    decision = countRuns(complete, decision, [search], search);
-  decision = yield* addNotes(inquiry, decision);
-  const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
-  return { ...decision, verdicts: markUncalled(decision.verdicts), ...(unused.length > 0 && { unused }) };
+  const found = inquiry.refusals.explain(yield* noteGrowth(inquiry, conclude(inquiry)));
+  // Each counterexample is taken in the given scenario, and then in its own.
+  const decision = found.verdicts
+    .filter((one) => isElsewhere(one, found.scenario))
+    .reduce(
+      (known, one) => countRuns(inquiry.model, known, [one], one.evidence.scenario),
+      countRuns(inquiry.model, found, found.verdicts),
+    );
+  const noted = yield* addNotes(inquiry, decision);
+  return { ...noted, verdicts: markUncalled(noted.verdicts) };
 }
 
 /** Adds what long walks have seen to grow in the given scenario. */

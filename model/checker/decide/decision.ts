@@ -3,10 +3,11 @@ import { livenessKinds } from "../../../spec/claim.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
+import { type ClaimResult, copySearch, type Evidence, isElsewhere } from "./evidence.ts";
 import type { FailoverCoverage } from "./failover.ts";
 import type { TickBudget } from "./open-fault.ts";
 
-/** The searches in other scenarios than the given one. Each has only the verdicts that replace earlier ones. */
+/** The evidence from other scenarios than the given one, by search. Each search has only the verdicts that rest on it. */
 export interface Trial {
   /** The search without bounds, mostly with relative epochs, if it has decided something. */
   readonly inAllEpochs?: Exploration;
@@ -22,7 +23,11 @@ export interface Trial {
 
 /** The verdicts of all searches, with the counts of the last one that has seen all states of the given scenario. */
 export interface Decision extends Exploration {
+  readonly verdicts: readonly ClaimResult[];
+  /** The same evidence by search, if some is from another scenario. */
   readonly trial?: Trial;
+  /** Set if a verdict has depended on default bounds: whether another process leads after the faults, within them or raised ones. */
+  readonly failover?: FailoverCoverage;
   /** If there are too many states: the greatest bounds within which all states were explored, and their number. */
   readonly covered?: { readonly bounds: Scenario["bounds"]; readonly states: number };
   /**
@@ -68,10 +73,26 @@ export interface Decision extends Exploration {
 /** A fair run that has not met a claim, as long as it was followed. */
 export type LongRun = NonNullable<Verdict["longWalk"]>;
 
-/** The search in another scenario that decided a claim, if any. */
-export function findSource(claim: string, trial: Trial | undefined): Exploration | undefined {
-  const all = [...(trial?.refutations ?? []), trial?.recorded, trial?.inAllEpochs, trial?.raised];
-  return all.find((found) => found?.verdicts.some((verdict) => verdict.claim === claim));
+/** The first evidence of a kind that is from another scenario than that of the decision. */
+export function findElsewhere({ verdicts, scenario }: Decision, shows: Evidence["shows"]): Evidence | undefined {
+  return verdicts.find((one) => one.evidence.shows === shows && isElsewhere(one, scenario))?.evidence;
+}
+
+/**
+ * A decision with the scenario and the counts of the search that stands for it: the one with other bounds, if a verdict
+ * rests on them, or else the one without bounds, if that has left nothing to the given ones.
+ */
+export function asWidest(decision: Decision): Decision {
+  const { verdicts, stopped } = decision;
+  const isDecided = verdicts.every(({ evidence: { shows } }) => shows === "run" || shows === "all");
+  const widest = findElsewhere(decision, "bounded") ?? (isDecided ? findElsewhere(decision, "all") : undefined);
+  return widest === undefined ? decision : { ...decision, ...copySearch(widest), stopped: stopped ?? widest.stopped };
+}
+
+/** A decision with the scenario and the counts of the search behind one claim, if that had another scenario. */
+export function asFoundFor(decision: Decision, claim: string): Decision {
+  const result = decision.verdicts.find((one) => one.claim === claim);
+  return result && isElsewhere(result, decision.scenario) ? { ...decision, ...copySearch(result.evidence) } : decision;
 }
 
 /** Whether a run could still violate a claim. */
@@ -94,32 +115,15 @@ export function isAboutRuns({ kind }: Pick<Verdict, "kind">): boolean {
   return livenessKinds.some((one) => one === kind);
 }
 
-/** A decision with the counterexamples of further searches. */
-export function addRefutations(decision: Decision, found: readonly Exploration[]): Decision {
-  if (found.length === 0) return decision;
-  const violated = found.flatMap(({ verdicts }) => verdicts);
-  return {
-    ...decision,
-    verdicts: decision.verdicts.map((own) => violated.find(({ claim }) => claim === own.claim) ?? own),
-    trial: { ...decision.trial, refutations: [...(decision.trial?.refutations ?? []), ...found] },
-  };
+/** A decision in which some results take the place of those on the same claims. */
+export function replaceResults(decision: Decision, results: readonly ClaimResult[]): Decision {
+  if (results.length === 0) return decision;
+  const verdicts = decision.verdicts.map((own) => results.find(({ claim }) => claim === own.claim) ?? own);
+  return { ...decision, verdicts };
 }
 
-/** A search for each of these claims that it has found violated, with only that verdict. */
-export function listRefutations(search: Decision, claims: readonly string[]): readonly Exploration[] {
-  return search.verdicts
-    .filter(({ claim, kind, verdict }) => kind !== "sometimes" && verdict === "violated" && claims.includes(claim))
-    .map((verdict) => keepOnly(findSource(verdict.claim, search.trial) ?? search, verdict));
-}
-
-/** A search with only one of its verdicts. */
-export function keepOnly(search: Exploration, verdict: Verdict): Exploration {
-  const { growth: _, covered: __, unmarked: ___, trial: ____, ...rest }: Decision = search;
-  return { ...rest, verdicts: [verdict] };
-}
-
-/** A verdict without its answer. */
-export function leaveUndecided({ claim, title, kind, claimed, under, witnessOf }: Verdict): Verdict {
+/** A result without its answer. */
+export function leaveUndecided({ claim, title, kind, claimed, under, witnessOf, evidence }: ClaimResult): ClaimResult {
   return {
     claim,
     ...(title && { title }),
@@ -128,5 +132,6 @@ export function leaveUndecided({ claim, title, kind, claimed, under, witnessOf }
     claimed,
     under,
     ...(witnessOf && { witnessOf }),
+    evidence: { shows: "none", method: evidence.method, ...copySearch(evidence) },
   };
 }

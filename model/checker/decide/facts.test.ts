@@ -65,7 +65,7 @@ test("a loop in which epochs rise counts with a lost disk, where no search could
   const found = explore(restless, calmScenario, { relativeEpochs: true });
   const where = { ...found, scenario: { ...calmScenario, crashes: 1, amnesia: 1 } };
   const claims = [oneLeadsForGood(), { ...oneLeadsForGood(), name: "another" }];
-  const verdicts = replayRuns(restless, where, claims, listCounterexamples(found));
+  const verdicts = replayRuns(restless, where, claims, listCounterexamples(found.verdicts));
   expect(verdicts).toMatchObject([
     { claim: claims[0]!.name, verdict: "violated", trace: { epochsRise: found.verdicts[0]!.trace!.epochsRise } },
   ]);

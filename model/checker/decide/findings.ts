@@ -25,12 +25,14 @@ import type { Rung } from "./questions.ts";
 export type Scope = "given" | "untested" | "default" | "chosen" | "narrow";
 
 /** A search of the pipeline. */
-export interface Evidence {
+export interface RungSearch {
   readonly rung: Rung;
   readonly search: Exploration;
   readonly scope: Scope;
   /** Those of the bounds of the search that the checker has chosen. */
   readonly bounds?: Scenario["bounds"] | undefined;
+  /** Set if it is the search of a built-in algorithm's page. */
+  readonly isFitted?: true;
 }
 
 /**
@@ -43,26 +45,26 @@ export interface Evidence {
  * - `suspect`: a long run misses the claim, and no search has confirmed it
  * - `way back`: within chosen bounds, every state has a way to a good one
  */
-export interface Finding extends Evidence {
+export interface Finding extends RungSearch {
   readonly kind: "run" | "all" | "bounded" | "cut" | "suspect" | "way back";
   readonly verdict: Verdict;
 }
 
 export class Findings {
-  readonly #evidence: Evidence[] = [];
+  readonly #searches: RungSearch[] = [];
   readonly #findings: Finding[] = [];
 
-  add(evidence: Evidence): void {
-    this.#evidence.push(evidence);
-    for (const verdict of evidence.search.verdicts) {
-      const kind = classify(verdict, evidence);
-      if (kind !== null) this.#findings.push({ ...evidence, kind, verdict });
+  add(searched: RungSearch): void {
+    this.#searches.push(searched);
+    for (const verdict of searched.search.verdicts) {
+      const kind = classify(verdict, searched);
+      if (kind !== null) this.#findings.push({ ...searched, kind, verdict });
     }
   }
 
   /** Takes back all that some searches have said, since they rest on something false. Their runs are real, and stay. */
   retract(isFalse: (search: Exploration) => boolean): void {
-    const all = this.#evidence.splice(0);
+    const all = this.#searches.splice(0);
     this.#findings.length = 0;
     for (const one of all) {
       const verdicts = one.search.verdicts.filter((verdict) => classify(verdict, one) === "run");
@@ -72,8 +74,8 @@ export class Findings {
   }
 
   /** The searches on a rung, in their order. */
-  listEvidence(rung: Rung): readonly Evidence[] {
-    return this.#evidence.filter((one) => one.rung === rung);
+  listSearches(rung: Rung): readonly RungSearch[] {
+    return this.#searches.filter((one) => one.rung === rung);
   }
 
   /** The findings of one kind about a claim, in their order. */
@@ -102,7 +104,7 @@ export class Findings {
   }
 }
 
-function classify(verdict: Verdict, { search, scope }: Evidence): Finding["kind"] | null {
+function classify(verdict: Verdict, { search, scope }: RungSearch): Finding["kind"] | null {
   const isExample = verdict.kind === "sometimes";
   if (verdict.verdict === (isExample ? "holds" : "violated")) return "run";
   if (verdict.longWalk !== undefined) return "suspect";

@@ -14,11 +14,11 @@ import { type Budget, chooseBudget } from "./budget.ts";
 import { EpochGraphs } from "./epoch-graphs.ts";
 import { createFacts, type Facts } from "./facts.ts";
 import { Findings, type Scope } from "./findings.ts";
+import { fitBounds } from "./fit-bounds.ts";
 import { type GrowthOptions, recallOrFindGrowth } from "./growing-run.ts";
 import { type DecideOptions, namesSearch, share } from "./options.ts";
 import { isAsked, listRungs, type Rung } from "./questions.ts";
 import { Refusals } from "./refusals.ts";
-import { fitBounds } from "./refute.ts";
 import { type Share, searchWithin, withOnly } from "./search.ts";
 
 /** The claims that are open on a rung. */
@@ -165,7 +165,8 @@ export class Inquiry {
     const { trace } = search.verdicts[0]!;
     if (!this.hasDefaultBounds || trace === undefined || (trace.epochsRise ?? trace.saturation) !== undefined)
       return search;
-    return fitBounds(this.model, { ...search, scenario: { ...search.scenario, bounds: this.given.scenario.bounds } });
+    const { bounds } = this.given.scenario;
+    return { ...search, scenario: fitBounds(this.model, { ...search.scenario, bounds }, trace) };
   }
 
   /** What walks see grow without end in a scenario. Yields progress. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { calmScenario } from "../semantics/scenario.ts";
 import type { Decision } from "./decision.ts";
+import type { Evidence } from "./evidence.ts";
 import { type Judged, judge, listReasonsOfRow, type Reason } from "./judge.ts";
 
 const holding: Judged = { claim: "safe", kind: "always", verdict: "holds", claimed: true };
@@ -53,7 +54,7 @@ test.each<[string, Decision]>([
   ["narrow bounds on which no verdict rests", createResult([holding], { ...withoutRoom, ...withoutFailover })],
   [
     "narrow default bounds that were raised",
-    createResult([bounded], { ...withoutFailover, trial: { raised: createResult([bounded]), refutations: [] } }),
+    createResult([{ ...bounded, evidence: withBounds as unknown as Evidence }], withoutFailover),
   ],
 ])("A result passes with %s", (_, result) => {
   expect(judge(result)).not.toHaveProperty("reasons");

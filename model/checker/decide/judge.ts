@@ -11,7 +11,8 @@ import type { Exploration, Verdict } from "../explore/result.ts";
 import { findLack } from "../explore/tested.ts";
 import { findResembling, readKeys } from "../semantics/known-keys.ts";
 import { InputError, shown } from "../util/errors.ts";
-import { type Decision, findSource } from "./decision.ts";
+import type { Decision } from "./decision.ts";
+import { type ClaimResult, isElsewhere } from "./evidence.ts";
 
 /** What a caller asks for. By default, each claim must hold under the faults for which it is made. */
 export interface Policy {
@@ -39,7 +40,8 @@ export type Judged = Pick<
   | "longRun"
   | "longWalk"
   | "withRequests"
->;
+> &
+  Partial<Pick<ClaimResult, "evidence">>;
 
 /**
  * The parts of a decision that {@link judge} reads.
@@ -47,7 +49,7 @@ export type Judged = Pick<
  * @inline
  */
 type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decision, "stopped"> &
-  Partial<Pick<Decision, "scenario" | "trial" | "boundWithoutRoom" | "boundsWithoutFailover">>;
+  Partial<Pick<Decision, "scenario" | "boundWithoutRoom" | "boundsWithoutFailover">>;
 
 /**
  * Why a result without a violation is no pass.
@@ -165,7 +167,9 @@ function listReasons(result: Result<Judged>, counted: readonly Judged[], isOneMi
   );
   const bounded = holding.filter(({ verdict }) => verdict === "holds within bounds");
   // A verdict from another search, such as one with raised bounds, does not rest on the bounds of the scenario.
-  const restsOnScenario = bounded.some(({ claim }) => findSource(claim, result.trial) === undefined);
+  const restsOnScenario = bounded.some(
+    ({ evidence, ...one }) => !(evidence && result.scenario && isElsewhere({ ...one, evidence }, result.scenario)),
+  );
   const hasBounds = Object.keys(result.scenario?.bounds ?? {}).length > 0;
   const all: Readonly<Record<Reason, boolean>> = {
     interrupted: result.stopped === "interrupted",

@@ -8,7 +8,7 @@ import { hazards } from "../semantics/scenario.ts";
 import type { Growth } from "../state-space/growth.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { findDeadEnd } from "./dead-end.ts";
-import { type Decision, isAboutRuns, isRefutable } from "./decision.ts";
+import { type Decision, findElsewhere, isAboutRuns, isRefutable } from "./decision.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
 import { findFault, hasRequests } from "./questions.ts";
@@ -62,11 +62,12 @@ export function* addNotes(inquiry: Inquiry, decision: Decision): Generator<Progr
 /** Whether a verdict rests on the bounds of the scenario, and a leader is seen to be replaced only beyond them. */
 function* lacksFailover(inquiry: Inquiry, decision: Decision): Generator<Progress, boolean> {
   const { model, options, facts } = inquiry;
-  const { scenario, verdicts, trial: { chance, raised } = {} } = decision;
+  const { scenario, verdicts, failover: chance } = decision;
+  const raised = findElsewhere(decision, "bounded");
   const isUnearned = chance === "missing" || (decision.covered !== undefined && !verdicts.some(({ bounds }) => bounds));
   const isAtStake = verdicts.some((one) => restsOnBounds(one) || (one.verdict === "undecided" && isUnearned));
   if (Object.keys(scenario.bounds).length === 0 || !isAtStake || !mayTimeOut(model, decision)) return false;
-  const isKnownToLack = chance === "missing" || raised !== undefined;
+  const isKnownToLack = chance === "missing" || (raised !== undefined && !raised.isFitted);
   // Without faults, the test of default bounds has only seen that somebody leads.
   if (!isKnownToLack && chance === "had" && hazards(scenario).length > 0) return false;
   if (!isKnownToLack && (yield* isSoonReplaced(inquiry, scenario))) return false;
@@ -90,10 +91,9 @@ function restsOnBounds(one: Verdict): boolean {
 function noteMissingRoom({ model }: Inquiry, decision: Decision): Pick<Decision, "boundWithoutRoom"> {
   const holding = decision.verdicts.find(({ verdict }) => verdict === "holds within bounds");
   if (holding === undefined) return {};
-  const { scenario } = decision.trial?.raised ?? decision;
-  const bounds = { ...scenario.bounds, ...holding.bounds };
-  const needed = findMissingRoom(model, { ...scenario, bounds }, decision.parameters);
-  return needed === null ? {} : { boundWithoutRoom: { inflight: bounds["inflight"]!, needed } };
+  const { scenario } = holding.evidence;
+  const needed = findMissingRoom(model, scenario, decision.parameters);
+  return needed === null ? {} : { boundWithoutRoom: { inflight: scenario.bounds["inflight"]!, needed } };
 }
 
 /** The longest faults that were tried, and whether a pause has replaced no leader. Yields progress. */

@@ -1,5 +1,7 @@
 /** The options of the pipeline. */
+import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
+import type { Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Budget, Effort } from "./budget.ts";
 import type { EpochGraphs } from "./epoch-graphs.ts";
@@ -83,6 +85,36 @@ export interface DecideOptions extends ExploreOptions {
    * @internal
    */
   readonly facts?: Facts | undefined;
+  /**
+   * The search of a built-in algorithm's page for the same crisis.
+   *
+   * @internal
+   */
+  readonly fitted?: Fitted | undefined;
+  /**
+   * If set, a claim that is not promised once the store stops for good is decided again for the promised runs. That
+   * verdict takes the place of the first if it is a violation, or if this function says so.
+   *
+   * @internal
+   */
+  readonly prefersPromised?: ((promised: Verdict) => boolean) | undefined;
+  /**
+   * Gets the verdicts so far, each time before progress is yielded. Later steps may change them.
+   *
+   * @internal
+   */
+  readonly onVerdicts?: ((verdicts: readonly Verdict[]) => void) | undefined;
+}
+
+/** A search whose bounds, ticks and reductions were fitted to a protocol by hand. */
+export interface Fitted {
+  readonly scenario: Scenario;
+  /** Missing if only `lift` is searched. */
+  readonly way?: ExploreOptions | undefined;
+  /** The claims that hold without the bounds, and the search that shows it. A graph may need another declaration of epochs. */
+  readonly lift?:
+    | { readonly claims: readonly string[]; readonly by: "graph" | "diagrams"; readonly model?: Model | undefined }
+    | undefined;
 }
 
 /** The names of some claims, and the bounds of the checker's choice within which they have held. */
@@ -108,6 +140,9 @@ export const decideKeys: readonly (keyof DecideOptions)[] = [
   "lastResort",
   "graphs",
   "facts",
+  "fitted",
+  "prefersPromised",
+  "onVerdicts",
 ];
 
 /** Whether an option chooses a search, or stores its states. */

@@ -4,6 +4,7 @@
  */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Progress } from "../state-space/limits.ts";
+import type { Effort } from "./budget.ts";
 import type { Inquiry, Step } from "./inquiry.ts";
 import type { Rung } from "./questions.ts";
 import { examineEpochs, extendAllTerms, recallAllTerms, searchAllTerms } from "./steps/all-terms.ts";
@@ -11,7 +12,8 @@ import { glance, searchFirstLevels, searchIfFinite, searchIfGrowing, searchWhole
 import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
 import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
-import { huntBriefly, huntLonger } from "./steps/hunt.ts";
+import { searchFirstState, searchFitted } from "./steps/fitted.ts";
+import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
 import { searchRelatively } from "./steps/relative.ts";
@@ -42,6 +44,7 @@ const usualPlan: Plan = [
   [searchInRounds, "required"],
   // 7. Bounds, raised until a leader is replaced.
   [testDefaultBounds, "required"],
+  [searchFitted, "required"],
   [searchRisingBounds, "required"],
   [searchFar, "once"],
   [searchLoopsWithinBounds, "once"],
@@ -59,13 +62,27 @@ const planOfOneSearch: Plan = [
   [glance, "all"],
 ];
 
+/** The plans of the lowest efforts are parts of the usual one. */
+const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
+  hunt: [
+    [searchFirstLevels, "once"],
+    [huntBriefly, "once"],
+  ],
+  page: [
+    [searchFitted, "once"],
+    [searchFirstState, "once"],
+    [huntBeyondBounds, "once"],
+  ],
+};
+
 /** Takes all steps. Yields progress. */
 export function* followPlan(inquiry: Inquiry): Generator<Progress, void> {
-  const { given, claims, rungs } = inquiry;
-  for (const [step, where] of inquiry.isOneSearch ? planOfOneSearch : usualPlan) {
+  const { given, claims, rungs, options } = inquiry;
+  const plan = inquiry.isOneSearch ? planOfOneSearch : (shortPlans[options.effort ?? "check"] ?? usualPlan);
+  for (const [step, where] of plan) {
     for (const rung of where === "once" ? [given] : rungs.filter(({ isRequired }) => isRequired || where === "all")) {
       // The first search always begins. Until it reads the signal, Ctrl-C ends a step that never returns.
-      const isFirst = inquiry.findings.listEvidence(given).length === 0;
+      const isFirst = inquiry.findings.listSearches(given).length === 0;
       if (!isFirst && inquiry.isOver) return;
       const open = isFirst ? claims : inquiry.listOpen(rung).filter((claim) => isDue(inquiry, claim, rung, where));
       if (open.length > 0 || where === "once") yield* step(inquiry, { rung, claims: open });

@@ -10,8 +10,8 @@ import type { Limits, Progress } from "../state-space/limits.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
 import { areAlike, type Facts } from "./facts.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
+import { fitBounds } from "./fit-bounds.ts";
 import type { OpenFault } from "./open-fault.ts";
-import { fitBounds } from "./refute.ts";
 import { withOnly } from "./search.ts";
 
 /** A protocol, the options of its searches, and what is known about it. */
@@ -77,7 +77,7 @@ export function* isReplacedWithin(
 
 /** Whether the run of {@link findReplacement} stays within bounds. */
 export function hasRoomFor(model: Model, known: Exploration, bounds: Scenario["bounds"]): boolean {
-  const needed = fitBounds(model, { ...known, scenario: { ...known.scenario, bounds } }).scenario.bounds;
+  const needed = fitBounds(model, { ...known.scenario, bounds }, known.verdicts[0]!.trace!).bounds;
   return Object.entries(bounds).every(([name, most]) => needed[name] === most);
 }
 

@@ -114,8 +114,8 @@ export function replayRuns(
   return [...found.values()];
 }
 
-/** The runs of a search that violate a claim. */
-export function listCounterexamples({ verdicts }: Exploration): readonly KnownRun[] {
+/** The runs that violate a claim. */
+export function listCounterexamples(verdicts: readonly Verdict[]): readonly KnownRun[] {
   return verdicts.flatMap(({ claim, verdict, trace, liveness }) =>
     verdict === "violated" && trace ? [{ claim, trace, liveness }] : [],
   );

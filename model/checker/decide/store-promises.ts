@@ -13,27 +13,19 @@
 import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Exploration, Verdict } from "../explore/result.ts";
+import type { Verdict } from "../explore/result.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { addRefutations, type Decision, isOpenClaim, listRefutations } from "./decision.ts";
+import { type Decision, isOpenClaim, replaceResults } from "./decision.ts";
+import type { ClaimResult } from "./evidence.ts";
 import { isFinished } from "./judge.ts";
+import type { DecideOptions } from "./options.ts";
 import { withOnly } from "./search.ts";
 
 type Store = Pick<Model, "store">;
 
-/** How the promised parts are decided. */
-export interface PromiseSearch {
-  /** What replaces the fairness of the claims; nothing by default. */
-  readonly fairness?: Partial<Fairness>;
-  /** Decides all claims of a model with this fairness. */
-  decide(model: Model, scenario: Scenario, fairness: Partial<Fairness>): Generator<Progress, Decision>;
-  /**
-   * Whether the verdict on the whole scenario stays, given the one on the promised parts. A broken promise always
-   * replaces it. By default, every other verdict does too.
-   */
-  readonly keepsWhole?: (promised: Verdict) => boolean;
-}
+/** Decides all claims of a model in a promised part, with this fairness. */
+type DecidePart = (model: Model, scenario: Scenario, fairness: Partial<Fairness>) => Generator<Progress, Decision>;
 
 /** The scenario in which only the clients of a store crash; `undefined` unless the store and a client may both crash. */
 export function spareStore(scenario: Scenario, model: Store): Scenario | undefined {
@@ -60,26 +52,29 @@ export function isPartlyPromised(
 }
 
 /** A decision in which each partly promised claim counts for exactly its promised runs. Yields progress. */
-export function* decidePromises(model: Model, whole: Decision, search: PromiseSearch): Generator<Progress, Decision> {
-  const { fairness = {}, keepsWhole = () => false } = search;
+export function* decidePromises(
+  model: Model,
+  whole: Decision,
+  { fairness = {}, prefersPromised }: DecideOptions,
+  decidePart: DecidePart,
+): Generator<Progress, Decision> {
+  if (prefersPromised === undefined) return whole;
   const partly = model.claims.filter((claim) => isPartlyPromised(claim, whole.scenario, model, fairness));
-  if (partly.length === 0) return whole;
-
-  const isPartly = ({ claim }: Verdict): boolean => partly.some(({ name }) => name === claim);
-  const mark = (one: Verdict): Verdict => (isPartly(one) ? { ...one, claimed: isSettled(one, model) } : one);
-  let decision = mapVerdicts(whole, (verdicts) => verdicts.map(mark));
-  const open = partly.filter(({ name }) => findVerdict(decision, name)?.claimed === false);
+  const marked = partly
+    .flatMap(({ name }) => findResult(whole, name) ?? [])
+    .map((one) => ({ ...one, claimed: isSettled(one, model) }));
+  let decision = replaceResults(whole, marked);
+  const open = partly.filter(({ name }) => findResult(decision, name)?.claimed === false);
   if (open.length === 0 || whole.stopped === "interrupted") return decision;
 
   const parts: Decision[] = [];
-  for (const [scenario, returning] of listParts(whole.scenario, model)) {
-    const part = yield* search.decide(withOnly(model, open), scenario, { ...fairness, ...returning });
-    parts.push(mapVerdicts(part, (verdicts) => verdicts.map((one) => ({ ...one, claimed: true }))));
-  }
+  for (const [scenario, returning] of listParts(whole.scenario, model))
+    parts.push(yield* decidePart(withOnly(model, open), scenario, { ...fairness, ...returning }));
   for (const { name } of open) {
-    const worst = parts.toSorted((a, b) => rate(findVerdict(b, name)!) - rate(findVerdict(a, name)!))[0]!;
-    const promised = parts.length === 1 ? findVerdict(worst, name)! : dropTicks(findVerdict(worst, name)!);
-    if (promised.verdict === "violated" || !keepsWhole(promised)) decision = takeVerdict(decision, worst, promised);
+    const worst = parts.toSorted((a, b) => rate(findResult(b, name)!) - rate(findResult(a, name)!))[0]!;
+    const found = { ...findResult(worst, name)!, claimed: true };
+    const promised = parts.length === 1 ? found : dropTicks(found);
+    if (promised.verdict === "violated" || prefersPromised(promised)) decision = takeResult(decision, worst, promised);
   }
   return parts.some(({ stopped }) => stopped === "interrupted") ? { ...decision, stopped: "interrupted" } : decision;
 }
@@ -118,36 +113,19 @@ function rate(one: Verdict): number {
 }
 
 /** How soon a claim becomes true in one part says nothing about the other part. */
-function dropTicks(one: Verdict): Verdict {
+function dropTicks(one: ClaimResult): ClaimResult {
   if (one.liveness === undefined) return one;
   return { ...one, liveness: { ...one.liveness, staysAfter: null } };
 }
 
-function findVerdict({ verdicts }: Exploration, name: string): Verdict | undefined {
+function findResult({ verdicts }: Decision, name: string): ClaimResult | undefined {
   return verdicts.find(({ claim }) => claim === name);
 }
 
-/** A decision with one verdict of a part. If the search of that part has not finished, neither has the decision. */
-function takeVerdict(decision: Decision, part: Decision, taken: Verdict): Decision {
-  const isOther = ({ claim }: Verdict): boolean => claim !== taken.claim;
-  const verdicts = decision.verdicts.map((one) => (isOther(one) ? one : taken));
-  const replaced = { ...mapVerdicts(decision, (some) => some.filter(isOther)), verdicts };
-  if (taken.verdict === "violated") return addRefutations(replaced, listRefutations(part, [taken.claim]));
-  if (taken.verdict === "holds" || isFinished(part) || !isFinished(decision)) return replaced;
+/** A decision with one result of a part. If the search of that part has not finished, neither has the decision. */
+function takeResult(decision: Decision, part: Decision, taken: ClaimResult): Decision {
+  const replaced = replaceResults(decision, [taken]);
+  if (["violated", "holds"].includes(taken.verdict) || isFinished(part) || !isFinished(decision)) return replaced;
   const { stopped, covered, growth } = part;
   return { ...replaced, stopped, ...(covered && { covered }), ...(growth && { growth }) };
-}
-
-/** Changes the verdicts of a decision and of its further searches. A refutation without a verdict is dropped. */
-function mapVerdicts(decision: Decision, change: (verdicts: readonly Verdict[]) => readonly Verdict[]): Decision {
-  const apply = <T extends Exploration>(search: T): T => ({ ...search, verdicts: change(search.verdicts) });
-  if (decision.trial === undefined) return apply(decision);
-  const { inAllEpochs, raised, refutations } = decision.trial;
-  const trial = {
-    ...decision.trial,
-    ...(inAllEpochs && { inAllEpochs: apply(inAllEpochs) }),
-    ...(raised && { raised: apply(raised) }),
-    refutations: refutations.map(apply).filter(({ verdicts }) => verdicts.length > 0),
-  };
-  return { ...apply(decision), trial };
 }

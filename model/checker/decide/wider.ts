@@ -3,7 +3,7 @@
  * protocol are then asked in that wider scenario.
  */
 import type { Scenario } from "../semantics/scenario.ts";
-import { type Decision, findSource } from "./decision.ts";
+import type { Decision } from "./decision.ts";
 import { isPartOf } from "./facts.ts";
 import { tickBudgets } from "./open-fault.ts";
 
@@ -18,6 +18,6 @@ export function widenScenario(scenario: Scenario, other: Scenario): Scenario {
 
 /** The scenario that the counterexample to a claim has needed; `null` if there is none, or the given one has it. */
 export function findWiderScenario(given: Scenario, decision: Decision, claim: string): Scenario | null {
-  const wider = widenScenario(given, findSource(claim, decision.trial)?.scenario ?? given);
+  const wider = widenScenario(given, decision.verdicts.find((one) => one.claim === claim)!.evidence.scenario);
   return isPartOf(wider, given) ? null : wider;
 }

@@ -3,6 +3,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import { isTracked } from "../all-epochs/index.ts";
 import type { Verdict } from "../explore/result.ts";
 import { type Decision, isAskedWithRequests, isRefutable, leaveUndecided } from "./decision.ts";
+import type { ClaimResult } from "./evidence.ts";
 import type { Finding } from "./findings.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { hasRequests, type Rung } from "./questions.ts";
@@ -11,7 +12,7 @@ import { obstacleCodes } from "./steps/all-terms.ts";
 type WithRequests = NonNullable<Verdict["withRequests"]>;
 
 /** A verdict that says how far it was decided with requests. */
-export function addRequests(inquiry: Inquiry, claim: Claim, given: Verdict): Verdict {
+export function addRequests(inquiry: Inquiry, claim: Claim, given: ClaimResult): ClaimResult {
   const { findings } = inquiry;
   const rungs = listAsked(inquiry);
   const hasAny = rungs.length > 0 || inquiry.given.scenario.requests > 0;
@@ -39,7 +40,7 @@ function needsMoreRequests({ findings }: Inquiry, { witness }: Claim, rung: Rung
 }
 
 /** The verdict on a claim that is made only without requests. A run with one does not test it either. */
-function leaveRequestsOut(inquiry: Inquiry, claim: Claim, given: Verdict): Verdict {
+function leaveRequestsOut(inquiry: Inquiry, claim: Claim, given: ClaimResult): ClaimResult {
   const isUntested = given.verdict.startsWith("holds") && needsMoreRequests(inquiry, claim, inquiry.given);
   return { ...given, withoutRequests: true, ...(isUntested && { notTested: { witness: claim.witness!.name } }) };
 }
@@ -52,8 +53,8 @@ export function countRequests(inquiry: Inquiry, verdicts: readonly Verdict[]): D
     const lacksRequests = given.scenario.requests === 0 && hasRequests(model, { scenario: given.scenario, parameters });
     return lacksRequests ? { explored: 0, tried: 0 } : undefined;
   }
-  const isSearched = (rung: Rung): boolean => findings.listEvidence(rung).length > 0;
-  const hasEnded = (rung: Rung): boolean => findings.listEvidence(rung).some(({ search }) => search.stopped === null);
+  const isSearched = (rung: Rung): boolean => findings.listSearches(rung).length > 0;
+  const hasEnded = (rung: Rung): boolean => findings.listSearches(rung).some(({ search }) => search.stopped === null);
   const isHunted = budget.moves > 0 && verdicts.some(isAskedWithRequests) && !inquiry.isOneSearch && !inquiry.isOver;
   const tried = rungs.findLast((rung) => isHunted || isSearched(rung))?.scenario.requests ?? 0;
   const counts = verdicts.flatMap(({ withRequests }) => withRequests?.same ?? []);
@@ -88,14 +89,14 @@ function countDecided({ findings, given: rung }: Inquiry, given: Verdict, answer
 }
 
 /** What a claim needs, such as a leader with an epoch, may appear only after a request. */
-function meetNeed(given: Verdict, answers: readonly Finding[]): Verdict {
+function meetNeed(given: ClaimResult, answers: readonly Finding[]): ClaimResult {
   const { notTested, ...tested } = given;
   const isMet = answers.some(({ verdict, scope }) => !("needs" in (verdict.notTested ?? {})) && scope !== "chosen");
   return notTested !== undefined && "needs" in notTested && isMet ? tested : given;
 }
 
 /** A claim about infinite runs that holds with requests may need luck with them, and may no longer be vacuous. */
-function weakenLiveness(given: Verdict, answers: readonly Finding[]): Verdict {
+function weakenLiveness(given: ClaimResult, answers: readonly Finding[]): ClaimResult {
   const { liveness } = given;
   if (liveness === undefined) return given;
   const all = [liveness, ...answers.flatMap(({ verdict }) => verdict.liveness ?? [])];

@@ -68,7 +68,7 @@ export function markUntested<V extends Vocabulary>(
 }
 
 /** Marks each `leadsTo` that holds because its first part is never true, in any search of a decision. */
-export function markUncalled(verdicts: readonly Verdict[]): readonly Verdict[] {
+export function markUncalled<T extends Verdict>(verdicts: readonly T[]): readonly T[] {
   const notTested = { needs: "a state in which its first part is true", isCondition: true } as const;
   return verdicts.map((one) => {
     const isUncalled = one.verdict.startsWith("holds") && one.liveness?.vacuous === "never called for";

@@ -1,11 +1,11 @@
 /** What the page of a built-in algorithm knows, and `check` uses: the scenario of a cell, and the proofs. */
 import { calm } from "../../../spec/crisis.ts";
 import type { Entry } from "../../catalogue/entry.ts";
+import { isAbout } from "../../catalogue/fitted.ts";
 import { lookedAtForRecovery, mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { isAboutRuns, isOpenClaim, tickBudgets } from "../../checker/decide/index.ts";
 import { type Decision, judge, type Scenario } from "../../checker/index.ts";
-import { hasClaims } from "../../matrix/recorded-cell.ts";
 import type { Subject } from "../load/subject.ts";
 import { isUnchanged } from "../load/unchanged.ts";
 import { tickOptions } from "../options/scenario.ts";
@@ -26,7 +26,7 @@ const neutralOptions: readonly string[] = [
 export async function findCell(
   subject: Subject,
   crisis: string,
-  { nodes, requests }: Scenario,
+  scenario: Scenario,
   claims: readonly string[],
   options: Call["options"],
 ): Promise<Entry | undefined> {
@@ -35,12 +35,12 @@ export async function findCell(
   // The check of a file does not need the catalogue, and need not wait for it.
   const { findRecorded } = await import("../../catalogue/index.ts");
   const cell = findRecorded(subject.name, crisis);
-  if (cell === undefined || cell.scenario.nodes !== nodes || cell.scenario.requests !== requests) return undefined;
+  if (cell === undefined) return undefined;
   const isRecovery = options.some(([name]) => name === "recovers");
   // A cell assumes that a crashed store returns, so its answers count only if the call assumes that, too.
   const fairness = options.flatMap(([name, value]) => (name === "fairness" ? value : []));
   if (fairness.join() !== (isRecovery && mustReturn(cell) ? "returns=weak" : "")) return undefined;
-  return hasClaims(cell, claims, isRecovery) ? cell : undefined;
+  return isAbout(cell, { scenario, claims, isRecovery }) ? cell : undefined;
 }
 
 /**

@@ -1,8 +1,9 @@
 /** Says *not tested* where a page of invariants does: for a claim whose condition does not occur. */
 import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
+import { asWidest, findElsewhere } from "../../checker/decide/index.ts";
 import { unmetNeedOf } from "../../checker/explore/tested.ts";
-import { configurationsOf, type Decision, type Limits, type Verdict } from "../../checker/index.ts";
+import { type ClaimResult, configurationsOf, type Decision, type Limits, type Verdict } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
 import { isUnchanged } from "../load/unchanged.ts";
 
@@ -16,7 +17,7 @@ export function markUnmet(subject: Subject, decision: Decision, limits: Pick<Lim
   const ticked = decision.verdicts.filter(isTicked);
   const unmet = isUnchanged(subject) ? searchConditions(subject, decision, ticked, limits) : new Map<string, string>();
   if (limits.signal?.aborted === true) return decision;
-  const verdicts = decision.verdicts.map((verdict): Verdict => {
+  const verdicts = decision.verdicts.map((verdict): ClaimResult => {
     const needs = unmet.get(verdict.claim);
     return needs === undefined ? verdict : { ...verdict, notTested: { needs, isCondition: true } };
   });
@@ -30,7 +31,7 @@ function searchConditions(
   ticked: readonly Verdict[],
   limits: Pick<Limits, "signal">,
 ): ReadonlyMap<string, string> {
-  const whole = decision.trial?.inAllEpochs ?? decision.trial?.recorded ?? decision.trial?.raised ?? decision;
+  const whole = findElsewhere(decision, "all") ?? asWidest(decision);
   const { scenario, parameters, relativeEpochs } = whole;
   const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
   const claims = model.claims.filter(({ name }) => ticked.some(({ claim, liveness }) => claim === name && !liveness));

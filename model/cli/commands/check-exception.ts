@@ -1,4 +1,5 @@
 /** Writes the run to an exception in every form that was asked of `check`. The error itself goes to standard error. */
+import { asDecided } from "../../checker/decide/index.ts";
 import type { StepError } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
 import type { Given } from "../options/options.ts";
@@ -23,14 +24,14 @@ export function writeException(
   const verdicts = exploration.verdicts.map((verdict) => ({ ...verdict, failed: message.split("\n", 1) }));
   writeForCi(
     given,
-    { ...exploration, verdicts },
+    asDecided({ ...exploration, verdicts }),
     { noClaims: "", seconds: 0 },
     subject.isBuiltIn ? undefined : argument,
     terminal,
   );
   if (given.json) terminal.out(JSON.stringify({ ...exploration, error: { code, message } }, null, 2));
   if (request === null || isWithinReport(request)) return;
-  const text = renderedTrace(request, tracesOf(exploration, undefined)[0]!, subject, terminal.directory);
+  const text = renderedTrace(request, tracesOf(asDecided(exploration), undefined)[0]!, subject, terminal.directory);
   if (request.out === undefined) terminal.out(text.trimEnd());
   else writeTrace(text, request.out);
 }

@@ -4,17 +4,19 @@ import { resolve } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
-import { changed, type Entry, type MissingFault } from "../../catalogue/entry.ts";
+import type { Entry, MissingFault } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
+import { fitCommand } from "../../catalogue/fitted.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { describePartOfCrisis, findMissingFault } from "../../catalogue/missing-fault.ts";
 import {
+  addTrial,
+  answering,
   createFacts,
-  decidePromises,
-  decidingAloud,
+  type DecideOptions,
   EpochGraphs,
-  findSource,
+  isElsewhere,
   isFinished,
   isPartlyPromised,
   isRefutable,
@@ -24,11 +26,9 @@ import {
 import {
   checkScenario,
   type Decision,
-  deciding,
   type ExploreOptions,
   exploring,
   InputError,
-  type Progress,
   ProtocolError,
   type Scenario,
   StepError,
@@ -38,7 +38,6 @@ import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { withTally } from "../../checker/semantics/tally.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
-import { decideWithCell, type Effort } from "../../matrix/recorded-cell.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -336,45 +335,25 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     subject.isBuiltIn && Object.keys(given.set).length === 0 ? sharingChecks(model) : model,
     tally,
   );
-  const search = function* (
-    ...[where, { strategy: name, ...all }, effort = {}]: [...Parameters<Search>, Effort?]
-  ): ReturnType<Search> {
-    // A checkpoint with another scenario keeps the ticks that it has.
-    const options = {
+  const cell = await findCell(asked, crisisOf(given.crisis ?? "calm").name, scenario, claims, typed);
+  const search: Search = function* (where, { strategy: name, ...all }) {
+    const options: DecideOptions = {
       ...all,
       ...tries,
-      ...effort,
+      ...fitCommand(cell, { scenario, claims, isRecovery: given.recovers }),
       graphs,
+      prefersPromised: () => given.claimed,
+      onVerdicts: (verdicts) => provisional.note(verdicts),
+      // A checkpoint with another scenario keeps the ticks that it has.
       ...(where === scenario && { fault }),
-      ...(isChosen && { strategy: name! }),
+      ...((isChosen || vectors !== undefined) && { strategy: name! }),
     };
-    const decideModel = function* (decided: Model): Generator<Progress, Decision> {
-      // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
-      if (vectors !== undefined)
-        yield* exploring(changed(vectors.model, { claims: decided.claims }), where, { ...all, strategy: name! });
-      const plain = vectors !== undefined && { strategy: name! };
-      return yield* decidingAloud(decided, where, { ...options, ...plain }, (verdicts) => provisional.note(verdicts));
-    };
+    // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
+    if (vectors !== undefined) yield* exploring(vectors.model, where, { ...all, strategy: name! });
     const refused = listRecoveryClaims(asked.model, where.nodes).slice(-where.nodes);
     const question = { model: searched, scenario: where, options, refused, bounds: subject.bounds };
-    const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(searched);
-    provisional.note(decision.verdicts);
-    const found = yield* decidePromises(searched, decision, {
-      fairness: shared.fairness,
-      keepsWhole: () => !given.claimed,
-      decide(promised, part, fairness) {
-        // Checkpoints, the disk and the threads belong to the search of the whole scenario.
-        const again = {
-          ...shared,
-          ...tries,
-          ...merging,
-          symmetry: false,
-          fairness,
-          ...(all.signal && { signal: all.signal }),
-        };
-        return deciding(promised, part, { ...again, ...(given.strategy !== undefined && strategy) });
-      },
-    });
+    const found = yield* given.recovers ? decideWithAcceptance(question) : answering(searched, where, options);
+    provisional.note(found.verdicts);
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
     return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
   };
@@ -387,27 +366,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     return earlier;
   };
   const restarts = (error: unknown): boolean => mayRestart(error, given.claim.length > 0);
-  const cell = await findCell(asked, crisisOf(given.crisis ?? "calm").name, scenario, claims, typed);
-  const searchAll = (all: ExploreOptions & Required<Pick<ExploreOptions, "signal">>): Generator<Progress, Decision> => {
-    if (cell === undefined) return resumeOrRestart(search, findResumed(all.resume), all, restarts);
-    const options = { ...limits, parameters, examples: shared.examples, signal: all.signal };
-    const question = { cell, model: searched, scenario, claims, isRecovery: given.recovers, options };
-    return decideWithCell(question, (known, effort) => {
-      provisional.begin(known);
-      return search(scenario, all, effort);
-    });
-  };
   const outputs = { given, request, subject, argument, terminal };
   const { result, onFifo, hasSplitBrain } = await terminal
     .interruptible(
       async (interruption) => {
         const signal = wasInterrupted || isAborted ? { aborted: true } : interruption;
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
-        const exploration = searchAll(together);
+        const exploration = resumeOrRestart(search, findResumed(together.resume), together, restarts);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const known = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
         const result = withholdPass(markUnmet(asked, known, { signal }), missingFault);
-        const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
+        const own = result.verdicts.filter((one) => !isElsewhere(one, result.scenario));
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
         const onFifo = easier === null ? undefined : await watched(easier, terminal, watching);
@@ -453,7 +422,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const restOfPage = isWholePage ? await describeRestOfPage(cell, result) : [];
   const report = (): void => {
     if (given.json) {
-      terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, missingPart, seconds }, null, 2));
+      terminal.out(
+        JSON.stringify({ ...addTrial(result), ...(onFifo && { onFifo }), caveat, missingPart, seconds }, null, 2),
+      );
       return;
     }
     const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };

@@ -8,7 +8,7 @@ import { describeMissingFault } from "../../catalogue/missing-fault.ts";
 import { type Decision, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
 import { entriesFor, isElection } from "../../matrix/any-protocol.ts";
-import { countAllRuns, splitDecision } from "../../matrix/shared-runs.ts";
+import { countAllRuns } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
 import { type Change, joinChanges, type Role } from "../../output/pages/pictures/roles.ts";
 import { shorten } from "../../output/pages/pictures/words.ts";
@@ -101,7 +101,7 @@ export async function exploreForPage(
       decision: countAllRuns(
         entry.own ?? model,
         decision,
-        milder.flatMap((other) => splitDecision(other.decision)),
+        milder.flatMap((other) => other.decision.verdicts),
       ),
     };
   });

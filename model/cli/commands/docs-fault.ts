@@ -7,7 +7,7 @@ import { type Decision, exploring, InputError, type Limits, type Progress } from
 import type { Answer } from "../../matrix/answer.ts";
 import { decideClaims, lengthenEntry } from "../../matrix/any-entry.ts";
 import { decideEntry, type Question } from "../../matrix/findings.ts";
-import { countAllRuns, listSearches } from "../../matrix/shared-runs.ts";
+import { countAllRuns, listResults } from "../../matrix/shared-runs.ts";
 import { type Change, recordRoles } from "../../output/pages/pictures/roles.ts";
 
 /** A question of the matrix, or of a page. */
@@ -78,8 +78,8 @@ export function* decideForPage(
     const mostStates = limits.maxStates < usualStatesOfACell ? limits.maxStates : usual;
     const answer = yield* decideEntry(asked, { ...question, mostStates }, given);
     // What the searches of the matrix have found counts for the protocol's own claims, as in `matrix`.
-    const searches = asked.given && answer.safety ? listSearches({ ...answer, ...answer.safety }) : [];
-    const all = countAllRuns(model, decision, searches);
+    const found = asked.given && answer.safety ? listResults({ ...answer, ...answer.safety }) : [];
+    const all = countAllRuns(model, decision, found);
     return limits.signal.aborted
       ? { page: { ...page, isInterrupted: true } }
       : { ...answer, page: { ...page, decision: all } };

@@ -10,9 +10,9 @@ import { findCrisis } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/entry.ts";
 import { isLuckIn } from "../../catalogue/promised.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
-import { findSource, isOpenClaim, usualStatesOfACell } from "../../checker/decide/index.ts";
-import type { Decision, Exploration, Verdict } from "../../checker/index.ts";
-import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
+import { asWidest, isOpenClaim, usualStatesOfACell } from "../../checker/decide/index.ts";
+import type { ClaimResult, Decision, Exploration } from "../../checker/index.ts";
+import { asFound } from "../../matrix/answer.ts";
 import { isCutWithRequests, lacksRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
 import { formatMark } from "../../matrix/marks.ts";
@@ -68,17 +68,14 @@ export function gatherSubject(
   const findCounterexample = (claim: string): Counterexample | undefined => {
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
       const { decision } = faults[explored.indexOf(one)]!;
-      const source = findSource(claim, decision.trial) ?? decision;
-      const { scenario } = source;
-      const verdict = source.verdicts.find((other) => other.claim === claim);
-      const trace = verdict?.trace;
+      const verdict = decision.verdicts.find((other) => other.claim === claim)!;
+      const { trace, evidence } = verdict;
+      const { scenario } = evidence;
       const changes = listChanges(scenario, decision.scenario);
       const needs = changes.length === 0 ? undefined : `It needs ${changes.join(" ")}.`;
       // A defect comes first. Without faults, and without repeated messages, a trace is easier to follow.
       const effort = (finding.claimed ? 0 : 4) + (one.name === "calm" ? 0 : scenario.network === "duplicating" ? 2 : 1);
-      return trace === undefined
-        ? []
-        : [{ explored: one, trace, effort, needs, mayBeLonger: !isShortest(source, verdict) }];
+      return trace === undefined ? [] : [{ explored: one, trace, effort, needs, mayBeLonger: !isShortest(verdict) }];
     });
     return found.sort((a, b) => a.effort - b.effort)[0];
   };
@@ -129,9 +126,9 @@ function findOutlook({ entry, decision }: Found["faults"][number], name: string)
 }
 
 function describeFault({ entry, decision }: Found["faults"][number], claims: Found["claims"]): Explored {
-  const { verdicts, stopped, covered, trial } = decision;
+  const { verdicts, stopped, covered } = decision;
   const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
-  const { scenario, states, cut, relativeEpochs } = (isBounded ? trial?.raised : trial?.inAllEpochs) ?? decision;
+  const { scenario, states, cut, relativeEpochs } = asWidest(decision);
   // The searches with requests keep no counts. The page only asks whether a bound was reached.
   const leastCut = Math.max(cut, Number(verdicts.some(isCutWithRequests)));
   return {
@@ -158,16 +155,16 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
     })),
     writeCommand: (claim) => {
-      const explored = asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false });
-      const verdict = verdicts.find((one) => one.claim === claim) ?? {};
-      return `${checkCommand(withBoundsOf(explored, verdict))}${writeFairness(explored, verdict)} ${writeClaimOption(claim, claims)}`;
+      const verdict = verdicts.find((one) => one.claim === claim)!;
+      const explored = asFound(entry, verdict);
+      return `${checkCommand(explored)}${writeFairness(explored, verdict)} ${writeClaimOption(claim, claims)}`;
     },
   };
 }
 
 /** What requests have to do with a result. */
-function describeRequests({ model }: Entry, decision: Decision, verdict: Verdict): Partial<Finding> {
-  const { requests } = (findSource(verdict.claim, decision.trial) ?? decision).scenario;
+function describeRequests({ model }: Entry, decision: Decision, verdict: ClaimResult): Partial<Finding> {
+  const { requests } = verdict.evidence.scenario;
   if (verdict.verdict === "violated") return { needsRequest: requests > 0 && decision.scenario.requests === 0 };
   return {
     lacksRequests: lacksRequests(model, decision, verdict),

@@ -1,5 +1,6 @@
 /** `interregnum museum`: real bugs, each with the lines that cause it, the claim that catches it, and a counterexample. */
 
+import { addEvidence } from "../../checker/decide/index.ts";
 import { InputError } from "../../checker/index.ts";
 import {
   type Exhibit,
@@ -99,7 +100,7 @@ function drawingOf({ exhibit, buggy }: Visit): string | null {
   const { trace } = verdict;
   if (trace === undefined) return null;
   const model = modelWithClaim(exhibit);
-  return diagramOf(trace, captionOf({ verdict, trace, exploration: buggy }, exhibit.name, model));
+  return diagramOf(trace, captionOf({ verdict: addEvidence(verdict, buggy), trace }, exhibit.name, model));
 }
 
 function exhibitNamed(name: string): Exhibit {

@@ -1,12 +1,13 @@
 /** The options of strategies, and how a report describes the strategy. */
 import { misplacedOption } from "../../checker/explore/options.ts";
 import {
+  type ClaimResult,
   type DecidedBy,
+  type Decision,
   type Exploration,
   InputError,
   type StrategyOptions,
   strategyNames,
-  type Verdict,
 } from "../../checker/index.ts";
 import { counted, grouped, listed } from "../../output/text/words.ts";
 import type { Given } from "./options.ts";
@@ -63,27 +64,23 @@ const searchWords: Readonly<Record<DecidedBy, string>> = {
 };
 
 /** What decided the claims, and whether their traces are shortest; null if there was only one search. */
-function choiceInWords(result: Exploration): string | null {
-  const decided = result.verdicts.filter(({ decidedBy }) => decidedBy !== undefined);
-  if (decided.length === 0) return null;
+function choiceInWords(result: Decision): string | null {
+  const decided = result.verdicts.filter(({ evidence }) => evidence.shows !== "none");
+  if (decided.every(({ decidedBy }) => decidedBy === undefined)) return null;
   const claims = decided.some(({ kind }) => kind !== "sometimes")
     ? decided.filter(({ kind }) => kind !== "sometimes")
     : decided;
-  const nameSearch = ({ decidedBy, verdict }: Verdict): string =>
-    result.isOneGraph === true && decidedBy === "representatives" && verdict === "holds"
-      ? "one graph for all epochs"
-      : searchWords[decidedBy!];
+  const nameSearch = ({ evidence: { isOneGraph, method } }: ClaimResult): string =>
+    isOneGraph === true && method === "representatives" ? "one graph for all epochs" : searchWords[method];
   const searches = listed([...new Set(claims.map(nameSearch))]);
   const traced = claims.filter(({ trace }) => trace !== undefined);
   if (traced.length === 0) return `decided by ${searches}`;
-  const length = traced.every((verdict) => isShortest(result, verdict))
-    ? "is a shortest one"
-    : "may not be a shortest one";
+  const length = traced.every(isShortest) ? "is a shortest one" : "may not be a shortest one";
   return `decided by ${searches}; ${traced.length === 1 ? "the" : "a"} trace ${length}`;
 }
 
 /** The strategy in words, or null for the default one, breadth first. */
-export function strategyInWords(result: Exploration): string | null {
+export function strategyInWords(result: Decision): string | null {
   const { strategy, walks } = result;
   const choice = choiceInWords(result);
   if (choice !== null) return choice;
@@ -95,19 +92,16 @@ export function strategyInWords(result: Exploration): string | null {
 }
 
 /** Whether no shorter trace exists. */
-export function isShortest({ strategy, reduction }: Exploration, verdict?: Verdict): boolean {
-  const by = verdict?.decidedBy;
-  if (verdict?.trace?.saturation !== undefined) return false;
-  if (verdict?.liveness !== undefined && (by ?? strategy) === "diagrams") return false;
-  if (by !== undefined) return ["breadth", "representatives", "diagrams"].includes(by);
-  return !reduction && strategy !== "depth" && strategy !== "walk";
+export function isShortest({ evidence: { method, strategy, reduction }, trace, liveness }: ClaimResult): boolean {
+  if (trace?.saturation !== undefined || reduction || strategy === "depth") return false;
+  return method === "diagrams" ? liveness === undefined : method === "breadth" || method === "representatives";
 }
 
 /** Whether there may be a shorter trace, in words. */
-export function lengthInWords(result: Exploration, verdict?: Verdict): string {
-  if (result.strategy === "walk" && verdict?.decidedBy === undefined) return "shortest of these walks";
-  if (!isShortest(result, verdict)) return "there may be a shorter trace";
-  const { repeatsFrom, steps = [] } = verdict?.trace ?? {};
+export function lengthInWords(result: ClaimResult): string {
+  if (result.evidence.walks !== undefined && result.evidence.method === "walks") return "shortest of these walks";
+  if (!isShortest(result)) return "there may be a shorter trace";
+  const { repeatsFrom, steps = [] } = result.trace ?? {};
   return repeatsFrom !== undefined && repeatsFrom < steps.length ? "shortest way into a loop" : "shortest";
 }
 

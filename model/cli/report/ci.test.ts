@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
-import { calmScenario, type Exploration, explore } from "../../checker/index.ts";
+import { asDecided } from "../../checker/decide/index.ts";
+import { calmScenario, type Decision, explore } from "../../checker/index.ts";
 import { annotationsOf, junitOf } from "./ci.ts";
 
 const advice = { noClaims: "", isNamed: true };
-const result = explore(bullyModel, { ...calmScenario, losses: 1 }, { claims: ["at most one leads"] });
-const nasty: Exploration = {
+const result = asDecided(explore(bullyModel, { ...calmScenario, losses: 1 }, { claims: ["at most one leads"] }));
+const nasty: Decision = {
   ...result,
   verdicts: [{ ...result.verdicts[0]!, claim: 'a <b> & "c": d,\n::error::e 100%\u0007' }],
 };

@@ -1,6 +1,6 @@
 /** Verdicts in the formats that CI systems show. */
 
-import { type Decision, type Exploration, judge, type Verdict } from "../../checker/index.ts";
+import { type ClaimResult, type Decision, judge } from "../../checker/index.ts";
 import { claimInWords, nameVerdict } from "../../output/text/claims.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { reasonsInWords } from "../../output/text/reasons.ts";
@@ -16,7 +16,7 @@ import { describeSkipped } from "./verdicts.ts";
 
 /** The result of a claim as that of a test: a reason if it failed or was not decided. */
 function describeTest(
-  verdict: Verdict,
+  verdict: ClaimResult,
   decision: Decision,
   { isNamed = false }: Advice,
 ): { readonly failed?: string; readonly skipped?: string } {
@@ -104,7 +104,7 @@ export function writeJunit(
  *
  * @param file - the protocol's file, relative to the current directory; `undefined` for a built-in algorithm
  */
-export function annotationsOf(result: Exploration, advice: Advice, file: string | undefined): readonly string[] {
+export function annotationsOf(result: Decision, advice: Advice, file: string | undefined): readonly string[] {
   const { algorithm, verdicts } = result;
   return verdicts.flatMap((verdict) => {
     const { failed } = describeTest(verdict, result, advice);

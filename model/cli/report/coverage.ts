@@ -3,16 +3,14 @@ import { isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { counted, listed } from "../../output/text/words.ts";
-import { countRequests, describeBounds } from "./left-out.ts";
-import { findWidestSearch } from "./summary.ts";
+import { countRequests, describeBounds, findCommonBounds } from "./left-out.ts";
 import { nameOf } from "./verdicts.ts";
 
 /** One sentence with the processes, the faults, the requests and the bounds. */
 export function describeCoverage(result: Decision): string {
   const { scenario, verdicts } = result;
   const faults = hazards(scenario);
-  const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
-  const bounds = isBounded ? describeBounds(findWidestSearch(result).scenario.bounds) : "";
+  const bounds = describeBounds(findCommonBounds(verdicts));
   const parts = [
     counted(scenario.nodes, "process", "processes"),
     faults.length === 0 ? "without faults" : `under ${listed(faults)}`,

@@ -1,4 +1,5 @@
 /** The run that leads to an exception of a protocol. */
+import { addEvidence } from "../../checker/decide/index.ts";
 import type { StepError } from "../../checker/index.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { counted } from "../../output/text/words.ts";
@@ -12,7 +13,7 @@ export function exceptionLines({ exploration, code }: StepError, page: Page): re
   const { steps } = verdict!.trace!;
   const isHang = code === "program-silent";
   // The run to a hang has only steps that the program had answered before.
-  const length = isShortest(exploration) && !isHang ? "shortest" : "there may be a shorter one";
+  const length = isShortest(addEvidence(verdict!, exploration)) && !isHang ? "shortest" : "there may be a shorter one";
   const fails = isHang ? "hangs" : "throws";
   const heading =
     steps.length === 0

@@ -1,6 +1,7 @@
 /** Prints the list of exhibits, and single exhibits, as text and as JSON. */
 
 import type { Claim } from "../../../spec/claim.ts";
+import { addEvidence } from "../../checker/decide/index.ts";
 import type { Exploration, Verdict } from "../../checker/index.ts";
 import {
   type DiffLine,
@@ -107,7 +108,7 @@ function verdictLines(what: string, exploration: Exploration, exhibit: Exhibit, 
   const verdict = verdictOf(exploration, exhibit);
   const [mark, format, text]: readonly [string, Format, string] =
     verdict.verdict === "violated"
-      ? ["✗", "red", `${outcome(verdict)} (${lengthInWords(exploration)})`]
+      ? ["✗", "red", `${outcome(verdict)} (${lengthInWords(addEvidence(verdict, exploration))})`]
       : verdict.verdict === "undecided"
         ? [" ", "yellow", "undecided"]
         : ["✓", "green", verdict.verdict];

@@ -3,8 +3,8 @@
 import { livenessKinds } from "../../../spec/claim.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { isAboutRuns, tickBudgets } from "../../checker/decide/index.ts";
-import type { Decision, Scenario, Trace, Verdict } from "../../checker/index.ts";
+import { findElsewhere, isAboutRuns, tickBudgets } from "../../checker/decide/index.ts";
+import type { ClaimResult, Decision, Scenario, Trace, Verdict } from "../../checker/index.ts";
 import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
@@ -31,10 +31,10 @@ export function isForAllTermsWithoutRequests({ trackedFields, withRequests }: Ve
 
 /** What to say if the given bounds leave no room for a second leader, or for the messages that the faults hold back. */
 export function describeNarrowBounds(decision: Decision): string | undefined {
-  const { boundsWithoutFailover, scenario, trial } = decision;
+  const { boundsWithoutFailover } = decision;
   if (boundsWithoutFailover === undefined) return describeMissingRoom(decision);
   const given = describeBounds(boundsWithoutFailover);
-  const explored = describeBounds((trial?.raised?.scenario ?? scenario).bounds);
+  const explored = describeBounds((findElsewhere(decision, "bounded") ?? decision).scenario.bounds);
   return `no leader was seen to be replaced within ${given}${explored === given ? "" : `, so this is for ${explored}`}`;
 }
 
@@ -197,6 +197,16 @@ export function describeHarmlessFault(crisis: string, budget: keyof typeof tickO
 /** Whether a claim holds within bounds that neither the user nor the model has set. */
 export function holdsWithinChosenBounds({ verdict, bounds }: Verdict): boolean {
   return verdict === "holds within bounds" && bounds !== undefined;
+}
+
+/** The bounds within which all claims hold that need some: the lowest of each. */
+export function findCommonBounds(results: readonly ClaimResult[]): Scenario["bounds"] {
+  const all = results.flatMap(({ evidence }) =>
+    evidence.shows === "bounded" ? Object.entries(evidence.scenario.bounds) : [],
+  );
+  const findLowest = (name: string): number =>
+    Math.min(...all.flatMap(([other, most]) => (other === name ? most : [])));
+  return Object.fromEntries(all.map(([name]) => [name, findLowest(name)]));
 }
 
 /** Bounds as options. */

@@ -1,9 +1,9 @@
 /** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
-import { isAskedWithRequests } from "../../checker/decide/index.ts";
+import { findElsewhere, isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision, Reason } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
-import { describeMissingChance, describeRefutations } from "./bounds-trial.ts";
+import { describeMissingChance, describeRefutations } from "./elsewhere.ts";
 import {
   countRequests,
   describeAcceptance,
@@ -46,12 +46,14 @@ function describeProof({ algorithm }: Decision, { proved = [] }: Advice): readon
 
 /** A sentence if the bounds leave no room for a second leader, or for the faults. */
 function warnOfBounds(result: Decision, said: readonly Reason[]): readonly string[] {
-  const { trial, verdicts } = result;
+  const { failover, verdicts } = result;
   if (!verdicts.some(({ verdict }) => verdict === "holds within bounds" || verdict === "undecided")) return [];
-  if (trial?.chance === "missing") return describeMissingChance(result);
+  if (failover === "missing") return describeMissingChance(result);
   // The result names raised bounds.
   const lacksFailover =
-    trial?.raised === undefined && result.boundsWithoutFailover !== undefined && !said.includes("no failover");
+    findElsewhere(result, "bounded") === undefined &&
+    result.boundsWithoutFailover !== undefined &&
+    !said.includes("no failover");
   const room = said.includes("no room") ? undefined : describeMissingRoom(result);
   return [
     ...(lacksFailover ? [`Warning: ${describeNarrowBounds(result)}. A failover may need higher bounds.`] : []),

@@ -1,7 +1,7 @@
 /** Writes the files of `check` beside its report, for CI systems and for Graphviz. */
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { type Exploration, type Scenario, type StateGraphOptions, stateGraph } from "../../checker/index.ts";
+import { type Decision, type Scenario, type StateGraphOptions, stateGraph } from "../../checker/index.ts";
 import { dotOf } from "../../output/trace/dot.ts";
 import type { Given } from "../options/options.ts";
 import type { Terminal } from "../process/terminal.ts";
@@ -56,7 +56,7 @@ export function writeGraph(
  */
 export function writeForCi(
   { junit, github }: Asked,
-  result: Exploration,
+  result: Decision,
   advice: Advice & Pick<Told, "seconds">,
   file: string | undefined,
   terminal: Terminal,

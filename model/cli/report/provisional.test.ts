@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { decidingAloud } from "../../checker/decide/decide.ts";
+import { answering } from "../../checker/decide/index.ts";
 import { calmScenario, type Progress, type Verdict } from "../../checker/index.ts";
 import { watched } from "../process/progress.ts";
 import { drawProgress } from "../process/terminal.ts";
@@ -23,14 +23,6 @@ test("a log gets verdicts that have stood for a while, once, and again if they c
     "Provisional: “safe” holds. Still searching.",
     "Provisional: “safe” is violated. Still searching.",
   ]);
-});
-
-test("the verdicts of an earlier search stand until a later one has its own, and a violation stays", () => {
-  const provisional = new ProvisionalVerdicts({ width: 80 });
-  const say = (claim: string, verdict: Verdict["verdict"]): Verdict => ({ ...holding, claim, verdict });
-  provisional.begin([say("a", "holds within bounds"), say("b", "holds within bounds"), say("c", "violated")]);
-  provisional.note([say("a", "undecided"), say("b", "holds"), say("c", "holds within bounds")]);
-  expect(provisional.listLines().slice(1)).toEqual(["  a: holds within bounds", "  b: holds", "  c: violated"]);
 });
 
 test("a claim whose witness has not been reached so far is left out", () => {
@@ -58,8 +50,11 @@ test("lines of progress neither wrap nor scroll, and the cursor returns to the f
 test("the verdicts of Raft are known before its requests are tried", () => {
   const scenario = { ...calmScenario, bounds: { term: 2 } };
   let known: readonly Verdict[] = [];
-  const search = decidingAloud(registry["raft"]!.model, scenario, { claims: ["one leader per epoch"] }, (verdicts) => {
-    known = verdicts;
+  const search = answering(registry["raft"]!.model, scenario, {
+    claims: ["one leader per epoch"],
+    onVerdicts: (verdicts) => {
+      known = verdicts;
+    },
   });
   while (known.length === 0) expect(search.next().done).toBe(false);
   expect(known[0]).toMatchObject({ claim: "one leader per epoch", verdict: "holds within bounds" });

@@ -12,7 +12,6 @@ const patience = 700;
 export class ProvisionalVerdicts {
   readonly #terminal: Pick<Terminal, "log" | "width">;
   #verdicts: readonly Verdict[] = [];
-  #earlier: readonly Verdict[] = [];
   #tally = "";
   #due = Number.POSITIVE_INFINITY;
 
@@ -20,18 +19,9 @@ export class ProvisionalVerdicts {
     this.#terminal = terminal;
   }
 
-  /** Takes the verdicts of an earlier search. Each stands until its claim gets another, and a violation stays. */
-  begin(verdicts: readonly Verdict[]): void {
-    this.#earlier = verdicts;
-    this.note([]);
-  }
-
   /** Takes the verdicts so far; a claim may have none yet. */
   note(verdicts: readonly Verdict[]): void {
-    const byClaim = new Map(this.#earlier.map((one) => [one.claim, one]));
-    for (const one of verdicts)
-      if (one.verdict !== "undecided" && byClaim.get(one.claim)?.verdict !== "violated") byClaim.set(one.claim, one);
-    const decided = [...byClaim.values()].filter(({ kind }) => kind !== "sometimes");
+    const decided = verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict !== "undecided");
     // A later search may still reach the witness.
     this.#verdicts = decided.filter(({ notTested }) => notTested === undefined || !("witness" in notTested));
   }

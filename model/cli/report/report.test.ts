@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { calm, everythingBut, leaderCrash, lostMessage } from "../../../spec/crisis.ts";
+import { addEvidence } from "../../checker/decide/index.ts";
 import {
   calmScenario,
   type Decision,
@@ -60,20 +61,32 @@ const verdict = (rest: Partial<Verdict>): Verdict => ({
 });
 const notes = { hasNotes: true };
 
-function report(changes: Partial<Decision>, more: Partial<Told> = {}, width = page.width): string {
-  const result = { ...base, ...changes };
+type Changes = Partial<Omit<Decision, "verdicts"> & Pick<Exploration, "verdicts">>;
+
+/** A verdict without evidence gets the search of the decision, within the bounds that it names. */
+function createDecision(changes: Changes = {}): Decision {
+  const all = { ...base, ...changes };
+  const verdicts = all.verdicts.map((one) => {
+    const scenario = { ...all.scenario, bounds: { ...all.scenario.bounds, ...one.bounds } };
+    return { ...addEvidence(one, { ...all, scenario }), ...one };
+  });
+  return { ...all, verdicts };
+}
+
+function report(changes: Changes, more: Partial<Told> = {}, width = page.width): string {
+  const result = createDecision(changes);
   const advice = { ...told, ...more };
   const ending = endingLines(result, advice, { subject: "toy", options: [] }, { ...page, width });
   return [reportOf(result, advice, { ...page, width }), ...ending].join("\n");
 }
 
 /** The paragraph with the result and its limits, on one line. */
-function conclude(changes: Partial<Decision>, more: Partial<Told> = {}): string {
+function conclude(changes: Changes, more: Partial<Told> = {}): string {
   return onOneLine(report(changes, more).split("\n\n").at(-2)!);
 }
 
 const chosen = { "state.term": 11 };
-const withinChosenBounds: Partial<Decision> = {
+const withinChosenBounds: Changes = {
   exhaustive: false,
   stopped: "states",
   growth: { field: "term", most: 1100, step: null, bound: null },
@@ -109,7 +122,7 @@ const untested = verdict({ claim: "idle", notTested: { needs: "a crash" } });
 const unseen = verdict({ claim: "seen", kind: "sometimes", verdict: "undecided", claimed: false });
 const unfinished = { exhaustive: false, stopped: "states", verdicts: [verdict({ verdict: "undecided" })] } as const;
 
-test.each<[string, Partial<Decision>, Partial<Told>]>([
+test.each<[string, Changes, Partial<Told>]>([
   ["Passed (exit status 0): 2 claims hold, 1 was not tested.", { verdicts: [verdict({}), verdict({}), untested] }, {}],
   [
     "Undecided (exit status 3): no violation was found; “idle” was not tested. A pass needs",
@@ -185,13 +198,12 @@ test("an unfinished result also names the bounds of its scenario", () => {
 test.each(["decided", "interrupted"] as const)(
   "verdicts from the scenario of a page name its bounds: %s",
   (stopped) => {
-    const verdicts = [verdict({ verdict: "holds within bounds" })];
     const within = (term: number): Partial<Exploration> => ({
       exhaustive: false,
       scenario: { ...calmScenario, bounds: { term } },
-      verdicts,
     });
-    const text = conclude({ ...within(9), stopped, trial: { refutations: [], recorded: { ...base, ...within(4) } } });
+    const verdicts = [addEvidence(verdict({ verdict: "holds within bounds" }), { ...base, ...within(4) })];
+    const text = conclude({ ...within(9), stopped, verdicts });
     expect([...new Set(text.match(/term (≤ )?\d/g))]).toEqual([expect.stringMatching(/4$/)]);
   },
 );
@@ -201,10 +213,11 @@ test("an interruption leaves the verdicts provisional", () => {
   expect(conclude({ ...withinChosenBounds, ...unfinished, stopped: "interrupted" })).not.toContain("too few");
 });
 
-test("if only a request violates the claim, the size is that of the search with it", () => {
-  const found = { ...base, states: 7, scenario: { ...calmScenario, requests: 1 }, verdicts: [broken] };
-  const text = report({ verdicts: [broken], trial: { refutations: [found] } });
-  expect(text).toMatch(/explored {2}7 states.*is violated\.\n“bad” is violated with --requests 1\./s);
+test("a counterexample says what it needs beyond the given scenario", () => {
+  const found = { ...base, scenario: { ...calmScenario, nodes: 4, requests: 1 } };
+  const text = report({ verdicts: [addEvidence({ ...broken, trace: trace(2) }, found)] });
+  expect(text).toMatch(/Counterexample to “bad”, \d+ steps? with 4 processes/);
+  expect(text).toContain("\n“bad” is violated with --requests 1 --nodes 4.");
 });
 
 test("beside a violation, only the notes show the run to a witness", () => {
@@ -273,7 +286,7 @@ test("the first line names the settings that are not the usual ones", () => {
 });
 
 test("each count has its unit", () => {
-  expect(reportOf(base, { ...told, ...notes }, page)).toBe(
+  expect(reportOf(createDecision(), { ...told, ...notes }, page)).toBe(
     `
 toy  A toy
   3 processes, fifo network, timely timers, started together
@@ -316,7 +329,7 @@ Witnesses reached: “f”.
 
 test("a verdict stands once, and before its counterexample", () => {
   const verdicts = [verdict({ verdict: "violated", steps: 2, trace: trace(2) }), verdict({ claim: "other" })];
-  const text = reportOf({ ...base, verdicts }, told, page);
+  const text = reportOf(createDecision({ verdicts }), told, page);
   expect(text.match(/violated|holds?|the beginning/g)).toEqual(["violated", "holds", "the beginning"]);
 });
 
@@ -332,17 +345,17 @@ test("a claim stands in brackets outside its premises, unless it was selected by
 ( ): outside the claim's premises. --claimed leaves such claims out.
 To see a counterexample: --claim one-leads
 `);
-  const named = reportOf({ ...base, scenario, verdicts }, { ...told, isNamed: true }, page);
+  const named = reportOf(createDecision({ scenario, verdicts }), { ...told, isNamed: true }, page);
   expect(named).toContain("\n✗ one leads: violated in 9 steps; not promised under partition\n");
 });
 
 test("if a search in all epochs has decided everything, the one within bounds is not reported", () => {
   const bounded = { scenario: { ...calmScenario, bounds: { term: 2 } }, exhaustive: false, cut: 7 };
-  const trial = { inAllEpochs: { ...base, states: 55, relativeEpochs: true }, refutations: [] };
-  const show = (verdicts: readonly Verdict[]): string => report({ ...bounded, verdicts, trial });
-  expect(show([verdict({})])).toContain("explored  55 states");
-  expect(show([verdict({})])).not.toMatch(/bounds|≤/);
-  expect(show([verdict({}), verdict({ claim: "b", verdict: "holds within bounds" })])).toContain("term ≤ 2");
+  const whole = addEvidence(verdict({}), { ...base, states: 55, relativeEpochs: true });
+  const show = (verdicts: readonly Verdict[]): string => report({ ...bounded, verdicts });
+  expect(show([whole])).toContain("explored  55 states");
+  expect(show([whole])).not.toMatch(/bounds|≤/);
+  expect(show([whole, verdict({ claim: "b", verdict: "holds within bounds" })])).toContain("term ≤ 2");
 });
 
 test("if a bound leaves an infinite run undecided, the summary says why, and which option needs no bound", () => {
@@ -367,7 +380,7 @@ test("a `never` claim is marked as such, and control characters in names are esc
 test("if there is a trace on a FIFO network, it is shown instead of the original one, and the report says so", () => {
   const violated = verdict({ verdict: "violated", steps: 1, trace: trace(1) });
   const onFifo = { ...base, verdicts: [{ ...violated, steps: 2, trace: trace(2) }] };
-  const text = reportOf({ ...base, verdicts: [violated] }, { ...told, onFifo }, page);
+  const text = reportOf(createDecision({ verdicts: [violated] }), { ...told, onFifo }, page);
   expect(text).toContain("✗ safe: violated in 1 step\n");
   expect(text).toContain("Counterexample to “safe”, 2 steps (shortest)\n");
   expect(text).toContain("shown on a FIFO network");
@@ -400,8 +413,8 @@ test("a `sometimes` claim that is not made in the scenario may be unseen", () =>
   expect(onOneLine(text)).toContain(
     "a leader after a crash: not tested: it never happens here; promised under leader crash",
   );
-  expect(statusOf({ ...base, verdicts: [verdict({}), unseen] })).toBe(0);
-  expect(statusOf({ ...base, verdicts: [verdict({}), { ...unseen, claimed: true }] })).toBe(1);
+  expect(statusOf(createDecision({ verdicts: [verdict({}), unseen] }))).toBe(0);
+  expect(statusOf(createDecision({ verdicts: [verdict({}), { ...unseen, claimed: true }] }))).toBe(1);
 });
 
 test.each<[Partial<Exploration>, string]>([
@@ -508,7 +521,7 @@ test("the exit status: a violation takes precedence over everything else", () =>
   const violated = verdict({ verdict: "violated" });
   const undecided = verdict({ verdict: "undecided" });
   const status = (verdicts: readonly Verdict[], stopped: Exploration["stopped"] = null): number =>
-    statusOf({ ...base, verdicts, stopped });
+    statusOf(createDecision({ verdicts, stopped }));
   expect(status([verdict({}), verdict({ verdict: "holds within bounds" })])).toBe(0);
   expect(status([violated], "decided")).toBe(1);
   expect(status([violated, undecided], "states")).toBe(1);

@@ -1,8 +1,7 @@
 /** Prints the results of an exploration. */
 
-import { findSource } from "../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../checker/explore/decisive-steps.ts";
-import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
+import type { Decision, Exploration, Search, Trace, Verdict } from "../../checker/index.ts";
 import { describeLongRun } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
@@ -16,7 +15,8 @@ import { describeGrowth } from "./growth.ts";
 import { describeIsolatedLeaders, holdsWithinChosenBounds } from "./left-out.ts";
 import { profileLines } from "./profile.ts";
 import { lacksOnlyBounds } from "./result.ts";
-import { type Advice, describeOtherSearches, findDecidingSearch, findWidestSearch, unitOf } from "./summary.ts";
+import { type Advice, describeOtherSearches, findMainSearch, unitOf } from "./summary.ts";
+import { findEasier } from "./trace-output.ts";
 import { findFirstViolation, isApart, nameOf, verdictLines } from "./verdicts.ts";
 
 /** What the report contains in addition to the exploration. */
@@ -39,12 +39,12 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
   const page: Page = result.leaderless === true ? { ...whole, isLeaderless: true } : whole;
   const isDetailed = told.hasNotes === true || result.profile !== undefined;
   return [
-    ...headerLines(findDecidingSearch(result), told, page),
+    ...headerLines(findMainSearch(result), told, page),
     "",
     ...verdictLines(result, told, page),
     ...(told.hasNotes ? fairnessLines(result, page) : []),
     "",
-    ...(isDetailed ? countLines(findDecidingSearch(result), told, page) : sizeLines(result, told, page)),
+    ...(isDetailed ? countLines(findMainSearch(result), told, page) : sizeLines(result, told, page)),
     ...(told.hasNotes ? noteLines(result, told, page) : []),
     ...(result.profile === undefined ? [] : profileLines(result.profile, result, page)),
     ...tracesLines(result, told, page),
@@ -63,7 +63,7 @@ function headerLines({ algorithm, scenario }: Exploration, told: Told, { width, 
 
 /** The size of the search that the result rests on, and the time of all searches. */
 function sizeLines(result: Decision, { seconds, statesInAll }: Told, { width, paint }: Page): readonly string[] {
-  const search = findWidestSearch(result);
+  const search = findMainSearch(result);
   const covered = result.verdicts.some(holdsWithinChosenBounds) ? result.covered : undefined;
   const size =
     statesInAll === undefined ? counted((covered ?? search).states, unitOf(search)) : counted(statesInAll, "state");
@@ -84,7 +84,7 @@ function noteLines(result: Decision, told: Told, { width }: Page): readonly stri
 const oneVictim = "only runs in which a first fault hits the last process; by symmetry they stand for all";
 const lowered = "with all epochs lowered after each tick or fault";
 
-function countLines(result: Exploration, { seconds }: Told, { width, paint }: Page): readonly string[] {
+function countLines(result: Decision, { seconds }: Told, { width, paint }: Page): readonly string[] {
   const initial = result.initial === 1 ? "" : ` (${grouped(result.initial)} initial)`;
   const strategy = strategyInWords(result);
   const what =
@@ -162,20 +162,21 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
   const printed: { claim: string; trace: Trace }[] = [];
   for (const verdict of result.verdicts) {
     const { claim, kind } = verdict;
-    const easier = onFifo?.verdicts.find((other) => other.claim === claim && other.trace !== undefined);
-    const { steps = 0, trace } = easier ?? verdict;
+    const easier = findEasier(verdict, onFifo);
+    const { steps = 0, trace, evidence: source } = easier ?? verdict;
     // Of the violations outside their premises, one is shown briefly, unless there is a broken promise to read.
     const isAside = isApart(verdict, told);
     if (trace === undefined || (isAside && verdict !== first)) continue;
     // Beside a violation, the run to a witness would look like its counterexample.
     if (verdict.witnessOf !== undefined && hasViolation && told.hasNotes !== true) continue;
-    const source = easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!;
-    const length = lengthInWords(source, easier ?? verdict);
+    const length = lengthInWords(easier ?? verdict);
+    const { nodes } = source.scenario;
+    const size = nodes === result.scenario.nodes ? "" : ` with ${nodes} processes`;
     const count = trace.repeatsFrom === undefined ? steps : cutToOneTurn(trace).steps.length;
     const title = `${kind === "sometimes" ? "Example of" : "Counterexample to"} “${nameOf(verdict)}”`;
     lines.push(
       "",
-      ...hanging("", `${page.paint("bold", title)}, ${counted(count, "step")} (${length})`, page.width),
+      ...hanging("", `${page.paint("bold", title)}, ${counted(count, "step")}${size} (${length})`, page.width),
       ...(words[claim] === undefined || words[claim] === claim
         ? []
         : hanging("  ", printable(words[claim]), page.width)),
@@ -200,7 +201,7 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
   return lines;
 }
 
-function chooseFolding({ model }: Told, { scenario }: Exploration, verdict: Verdict): Folding {
+function chooseFolding({ model }: Told, { scenario }: Search, verdict: Verdict): Folding {
   return { listDecisive: model && (() => listDecisiveSteps(model, scenario, verdict)) };
 }
 

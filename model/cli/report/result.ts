@@ -1,6 +1,13 @@
 /** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
-import { isAboutRuns, isAskedWithRequests, isFinished, isRefutable, isUntested } from "../../checker/decide/index.ts";
+import {
+  isAboutRuns,
+  isAskedWithRequests,
+  isElsewhere,
+  isFinished,
+  isRefutable,
+  isUntested,
+} from "../../checker/decide/index.ts";
 import { type Decision, judge, type Reason, type Scenario, type Verdict } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
@@ -13,20 +20,14 @@ import {
   countRequests,
   describeMissingRoom,
   describeNarrowBounds,
+  findCommonBounds,
   holdsWithinChosenBounds,
   isForAllTermsWithoutRequests,
   writeBounds,
 } from "./left-out.ts";
 import { describeNeededFaults } from "./needed-faults.ts";
 import { exitStatuses, judgeCheck, labelResult } from "./status.ts";
-import {
-  type Advice,
-  describeExtent,
-  findDecidingSearch,
-  findWidestSearch,
-  isGivenUp,
-  restsOnRecorded,
-} from "./summary.ts";
+import { type Advice, describeExtent, findMainSearch, isGivenUp } from "./summary.ts";
 import { describeUnpromised } from "./unpromised.ts";
 import { findFirstViolation, isExpected, nameOf } from "./verdicts.ts";
 
@@ -58,7 +59,7 @@ export function describeResult(result: Decision, advice: Advice, paint: Paint): 
     ...(isSmokePass ? ["No violation was found, which is enough for --smoke."] : []),
   ];
   const allTerms = describeAllTerms(result, isWholePass);
-  const isSaid = allTerms.length > 0 && findDecidingSearch(result).isOneGraph === true && advice.hasNotes !== true;
+  const isSaid = allTerms.length > 0 && findMainSearch(result).isOneGraph === true && advice.hasNotes !== true;
   return [
     [label, ...sentences].join(" "),
     ...(isUnpromised ? [] : describeNeededFaults(findFirstViolation(result.verdicts)?.trace, result.scenario)),
@@ -195,10 +196,10 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const { verdicts, covered, growth, stopped } = result;
   const claims = verdicts.filter(({ kind }) => kind !== "sometimes");
   const isSettled = claims.length > 0 && !claims.some(isRefutable);
-  const isRefutedElsewhere = isFinished(result) && findWidestSearch(result) !== findDecidingSearch(result);
+  const isRefutedElsewhere = isFinished(result) && claims.some((one) => isElsewhere(one, result.scenario));
   if (isSettled && (isRefutedElsewhere || (stopped === "decided" && advice.hasNotes !== true))) return [];
   // The search that gave the verdicts had ended before the interruption.
-  if (stopped === "interrupted" && findDecidingSearch(result) !== result) return [];
+  if (stopped === "interrupted" && findMainSearch(result) !== result) return [];
   if (isFinished(result)) return [describeExtent(result, advice)];
   const open = verdicts.filter((one) => isExpected(one) && one.verdict === "undecided");
   const isEarned = verdicts.some(holdsWithinChosenBounds);
@@ -207,14 +208,11 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const needsBound = !isEarned && (open.length === 0 || !open.every(isAboutRuns));
   if (growth !== undefined && advice.wasWarned !== true)
     sentences.push(needsBound ? growthInWords(growth) : describeGrowth(growth));
-  const bounded = restsOnRecorded(result) ? result.trial!.recorded! : (result.trial?.raised ?? result);
-  const given = bounded.scenario.bounds;
-  const holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
-  const bounds = nameBounds({ ...given, ...(isEarned && covered?.bounds) });
-  if (holding.length > 0 && bounds !== "") sentences.push(`What holds within bounds was checked up to ${bounds}.`);
+  const bounds = nameBounds(findCommonBounds(verdicts));
+  if (bounds !== "") sentences.push(`What holds within bounds was checked up to ${bounds}.`);
   if (covered !== undefined && needsBound && stopped !== "interrupted")
     sentences.push(
-      `All states up to ${nameBounds({ ...given, ...covered.bounds })} were explored, too few for a verdict.`,
+      `All states up to ${nameBounds({ ...result.scenario.bounds, ...covered.bounds })} were explored, too few for a verdict.`,
     );
   return sentences;
 }

@@ -2,13 +2,12 @@
 
 import type { Model } from "../../../spec/model.ts";
 import type { MissingFault } from "../../catalogue/entry.ts";
-import { isSteppingDown } from "../../catalogue/leaders.ts";
-import { isFinished, isRefutable } from "../../checker/decide/index.ts";
+import { asWidest, isFinished, isRefutable } from "../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
 import type { NamedClaim } from "../../output/text/claim-names.ts";
 import { counted, grouped } from "../../output/text/words.ts";
 import { depthInWords } from "../options/strategy.ts";
-import { raisedInWords, recordedInWords, trialInWords } from "./bounds-trial.ts";
+import { describeTests } from "./elsewhere.ts";
 import { describeBounds, describeLongFaults, holdsWithinChosenBounds } from "./left-out.ts";
 
 /** What the summary needs in addition to the exploration. */
@@ -55,45 +54,18 @@ export interface Advice {
   readonly hasDisk?: boolean;
 }
 
-/** The search that a report describes. One in all epochs replaces that within bounds, if it has left nothing to them. */
-export function findDecidingSearch(result: Decision): Exploration {
-  const { verdicts, trial, profile } = result;
-  const isDecided = verdicts.every(
-    ({ claim, verdict }) =>
-      verdict === "holds" || verdict === "violated" || (result.acceptedWithin !== undefined && isSteppingDown(claim)),
-  );
-  return isDecided && profile === undefined ? (trial?.inAllEpochs ?? result) : result;
-}
-
-/**
- * The search whose size and bounds stand for the result: that with raised bounds, if the default ones were too low. If
- * every claim is violated, it is the harder scenario that one of them has needed. The search in the scenario of an
- * algorithm's page takes their place if it has every verdict that rests on bounds.
- */
-export function findWidestSearch(result: Decision): Exploration {
-  const search = findDecidingSearch(result);
-  if (!isFinished(result)) return search;
-  const refuting = result.trial?.refutations.find(({ verdicts }) => verdicts[0]!.kind !== "sometimes");
-  // The counts of a random run are those of its own steps.
-  if (refuting !== undefined && !result.verdicts.some(isRefutable))
-    return refuting.strategy === "walk" ? { ...search, scenario: refuting.scenario } : refuting;
-  if (restsOnRecorded(result)) return result.trial!.recorded!;
-  return search === result ? (result.trial?.raised ?? result) : search;
-}
-
-/** Whether the search in the scenario of an algorithm's page has given every verdict that rests on bounds. */
-export function restsOnRecorded({ verdicts, trial }: Decision): boolean {
-  const taken = trial?.recorded?.verdicts.filter(isRefutable).map(({ claim }) => claim) ?? [];
-  const open = verdicts.filter((one) => isRefutable(one) && one.verdict !== "holds");
-  return taken.length > 0 && open.every(({ claim }) => taken.includes(claim));
+/** The decision with the search that a report describes. An unfinished one says where its own search has ended. */
+export function findMainSearch(result: Decision): Decision {
+  const isOpen = result.verdicts.some(({ evidence: { shows } }) => shows === "none" || shows === "bounded");
+  return (isOpen && !isFinished(result)) || result.profile !== undefined ? result : asWidest(result);
 }
 
 /** How much of the state space was explored, and what could decide undecided claims. */
 export function describeExtent(result: Decision, advice: Advice): string {
   if (result.stopped === "interrupted") return extent(result, advice);
-  const search = findWidestSearch(result);
-  if (search === result.trial?.raised && !isFinished(search)) return raisedInWords(search, result);
-  return `${extent(search, advice)}${remedy(result, advice)}`;
+  const search = findMainSearch(result);
+  // The search of another scenario has seen all its states, however the first one has ended.
+  return `${extent(search === result ? result : { ...search, stopped: null }, advice)}${remedy(result, advice)}`;
 }
 
 /** Whether the checker has ended a search by itself, because its states seem to have no end. */
@@ -103,16 +75,15 @@ export function isGivenUp({ stopped, growth, piledUp }: Exploration, { hasLimit 
 
 /** What `--notes` says about searches that were given up, or that have changed no verdict. */
 export function describeOtherSearches(result: Decision, advice: Advice): readonly string[] {
-  const { trial, covered, verdicts, states } = result;
-  const { inAllEpochs: _, ...rest } = trial ?? { refutations: [] };
+  const { covered, verdicts, states } = result;
+  const isWithinBounds = Object.keys(findMainSearch(result).scenario.bounds).length > 0;
   const isEarned = verdicts.some(holdsWithinChosenBounds);
   return [
     isGivenUp(result, advice) &&
       `The search without a bound was given up after ${counted(states, unitOf(result))}. With --max-states, it goes on to that limit.`,
     covered && `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored.`,
     covered && isEarned && "A leader can be replaced within these bounds.",
-    trial && !restsOnRecorded(result) && trialInWords(result, findDecidingSearch(result) === result ? trial : rest),
-    trial?.recorded && recordedInWords(trial.recorded),
+    ...describeTests(result, isWithinBounds),
     ...(verdicts.some(isRefutable) ? describeLongFaults([result]) : []),
   ].flatMap((sentence) => sentence || []);
 }

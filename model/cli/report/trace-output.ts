@@ -3,8 +3,9 @@
 import { writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { findSource } from "../../checker/decide/index.ts";
+import { addEvidence, isElsewhere } from "../../checker/decide/index.ts";
 import {
+  type ClaimResult,
   type Decision,
   type Exploration,
   InputError,
@@ -88,9 +89,10 @@ export function isWithinReport({ format, out }: TraceRequest): boolean {
 
 /** A trace, with the claim and the exploration that it belongs to. */
 export interface Found {
-  readonly verdict: Verdict;
+  readonly verdict: ClaimResult;
   readonly trace: Trace;
-  readonly exploration: Exploration;
+  /** The results for all claims that were asked in its scenario. */
+  readonly others: readonly Verdict[];
 }
 
 /**
@@ -101,19 +103,18 @@ export interface Found {
  */
 export function tracesOf(result: Decision, onFifo: Exploration | undefined): readonly Found[] {
   const found = result.verdicts.flatMap((verdict): readonly Found[] => {
-    const easier = onFifo?.verdicts.find(({ claim, trace }) => claim === verdict.claim && trace !== undefined);
-    const shown = easier ?? verdict;
-    if (shown.trace === undefined) return [];
-    return [
-      {
-        verdict: shown,
-        trace: shown.trace,
-        exploration: easier === undefined ? (findSource(verdict.claim, result.trial) ?? result) : onFifo!,
-      },
-    ];
+    const shown = findEasier(verdict, onFifo) ?? verdict;
+    const others = isElsewhere(verdict, result.scenario) ? [verdict] : result.verdicts;
+    return shown.trace === undefined ? [] : [{ verdict: shown, trace: shown.trace, others }];
   });
   const rank = ({ verdict: { kind, claimed } }: Found): number => (kind === "sometimes" ? 2 : claimed ? 0 : 1);
   return found.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The same counterexample on a FIFO network, if it was found there. */
+export function findEasier({ claim }: Verdict, onFifo: Exploration | undefined): ClaimResult | undefined {
+  const easier = onFifo?.verdicts.find((one) => one.claim === claim && one.trace !== undefined);
+  return easier && addEvidence(easier, onFifo!);
 }
 
 /** A trace in the requested format. */
@@ -123,9 +124,9 @@ export function renderedTrace(
   subject: Subject,
   directory: string,
 ): string {
-  const { verdict, trace, exploration } = found;
+  const { verdict, trace, others } = found;
   const { claim, kind } = verdict;
-  const { scenario, parameters, verdicts } = exploration;
+  const { scenario, parameters } = verdict.evidence;
   const { heading, about, end } = captionOf(found, subject.name, subject.model);
   const base = out === undefined ? directory : dirname(out.file);
   switch (format) {
@@ -137,7 +138,7 @@ export function renderedTrace(
     case "svg":
       return diagramOf(trace, { heading, about, end });
     case "json": {
-      const claims = listClaimsOf(trace, verdicts, subject.model);
+      const claims = listClaimsOf(trace, others, subject.model);
       const model = subject.loaded === undefined ? subject.name : pathFrom(base, subject.loaded.file);
       const protocol = subject.model.protocol.name;
       const fairness = verdict.liveness?.fairness ?? undefined;
@@ -174,7 +175,7 @@ export function renderedTrace(
  * @param name - the name of the algorithm or the exhibit
  */
 export function captionOf(
-  { verdict, trace, exploration: { scenario } }: Found,
+  { verdict, trace }: Pick<Found, "verdict" | "trace">,
   name: string,
   { claims }: Pick<Model, "claims">,
 ): Shown {
@@ -188,7 +189,7 @@ export function captionOf(
   const words = withWitnesses(claims).find((other) => other.name === claim)?.words ?? claim;
   return {
     heading: `${printable(name)}: “${printable(nameVerdict(verdict))}” is ${how}`,
-    about: [...(words === claim ? [] : [words]), ...scenarioInWords(scenario)].map(printable),
+    about: [...(words === claim ? [] : [words]), ...scenarioInWords(verdict.evidence.scenario)].map(printable),
     end: { is, words: `${nameVerdict(verdict)}: ${is}` },
   };
 }

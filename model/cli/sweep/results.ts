@@ -77,7 +77,7 @@ const liveness = v.object({
 
 const longRun = v.object({ trace, steps: count, scenario: scenarioSchema });
 
-const exploration = v.object({
+const search = v.object({
   algorithm: name,
   scenario: scenarioSchema,
   parameters: v.unknown(),
@@ -86,24 +86,35 @@ const exploration = v.object({
   stopped: v.nullable(
     v.picklist(["decided", "violated", "states", "cells", "memory", "depth", "interrupted", "walks"]),
   ),
-  deadEnd: v.exactOptional(trace),
-  verdicts: v.array(
-    v.object({
-      ...briefVerdict.entries,
-      title: v.exactOptional(name),
-      under: v.array(v.unknown()),
-      notTested: v.exactOptional(v.union([v.object({ needs: name }), v.object({ witness: name })])),
-      witnessOf: v.exactOptional(v.array(name)),
-      bounds: v.exactOptional(recordOf(count)),
-      failed: v.exactOptional(v.array(name)),
-      trace: v.exactOptional(trace),
-      liveness: v.exactOptional(liveness),
-      longRun: v.exactOptional(trace),
-      longWalk: v.exactOptional(longRun),
-      wayBack: v.exactOptional(scenarioSchema),
-    }),
-  ),
 });
+
+const verdict = v.object({
+  ...briefVerdict.entries,
+  title: v.exactOptional(name),
+  under: v.array(v.unknown()),
+  notTested: v.exactOptional(v.union([v.object({ needs: name }), v.object({ witness: name })])),
+  witnessOf: v.exactOptional(v.array(name)),
+  bounds: v.exactOptional(recordOf(count)),
+  failed: v.exactOptional(v.array(name)),
+  trace: v.exactOptional(trace),
+  liveness: v.exactOptional(liveness),
+  longRun: v.exactOptional(trace),
+  longWalk: v.exactOptional(longRun),
+  wayBack: v.exactOptional(scenarioSchema),
+});
+
+const exploration = v.object({
+  ...search.entries,
+  deadEnd: v.exactOptional(trace),
+  requests: v.exactOptional(v.object({ explored: count, tried: count })),
+  unmarked: v.exactOptional(v.array(name)),
+  unused: v.exactOptional(v.array(name)),
+  verdicts: v.array(verdict),
+});
+
+const evidence = v.object({ ...search.entries, shows: v.picklist(["run", "all", "bounded", "none"]), method: name });
+
+const decision = v.object({ ...exploration.entries, verdicts: v.array(v.object({ ...verdict.entries, evidence })) });
 
 /** The compiler reports a result that is missing here. */
 const recoveries: Readonly<Record<Recovery, true>> = {
@@ -122,45 +133,55 @@ const brokenPromise = v.object({
   title: v.exactOptional(name),
 });
 
-const rowAnswer = v.object({
+/** What a row has beside its searches. */
+const remarks = {
   early: v.exactOptional(brokenPromise),
   broken: v.exactOptional(v.array(brokenPromise)),
   isRestOpen: v.exactOptional(v.boolean()),
   refusal: v.exactOptional(v.string()),
+};
+
+const recovery = {
+  recovery: v.picklist(Object.keys(recoveries)),
+  stays: v.picklist(["surely", "almost surely", "not always", "undecided"]),
+  wayBack: v.exactOptional(scenarioSchema),
+  longRun: v.exactOptional(longRun),
+};
+
+const searches = {
+  safety: v.exactOptional(v.object({ exploration: decision, onFifo: v.nullable(exploration) })),
+  recovery: v.exactOptional(v.object({ ...recovery, exploration: decision })),
+  stepping: v.exactOptional(v.array(decision)),
+  isUnearned: v.exactOptional(v.literal(true)),
+};
+
+const rowResult = v.object({
+  id: name,
+  answer: v.object({
+    ...remarks,
+    ...searches,
+    own: v.exactOptional(decision),
+    requested: v.exactOptional(v.object(searches)),
+  }),
+});
+
+const further = v.object({
+  refutations: v.array(exploration),
+  ...v.entriesFromList(["inAllEpochs", "raised", "recorded"], v.exactOptional(exploration)),
+});
+
+/** Up to version 0.6.0, a result was a bare answer without evidence: see `earlier-parts.ts`. */
+const earlierAnswer = v.object({
+  ...remarks,
   safety: v.exactOptional(v.object({ exploration, onFifo: v.nullable(exploration) })),
-  recovery: v.exactOptional(
-    v.object({
-      recovery: v.picklist(Object.keys(recoveries)),
-      stays: v.picklist(["surely", "almost surely", "not always", "undecided"]),
-      exploration,
-      wayBack: v.exactOptional(scenarioSchema),
-      longRun: v.exactOptional(longRun),
-    }),
-  ),
+  recovery: v.exactOptional(v.object({ ...recovery, exploration })),
   trial: v.exactOptional(
     v.object({ isUnearned: v.boolean(), refutations: v.array(exploration), runs: v.array(exploration) }),
   ),
-  own: v.exactOptional(
-    v.object({
-      ...exploration.entries,
-      trial: v.exactOptional(
-        v.object({
-          refutations: v.array(exploration),
-          inAllEpochs: v.exactOptional(exploration),
-          raised: v.exactOptional(exploration),
-        }),
-      ),
-      requests: v.exactOptional(v.object({ explored: count, tried: count })),
-      unmarked: v.exactOptional(v.array(name)),
-      unused: v.exactOptional(v.array(name)),
-    }),
-  ),
+  own: v.exactOptional(v.object({ ...exploration.entries, trial: v.exactOptional(further) })),
 });
 
-const rowResult = v.object({ id: name, answer: rowAnswer });
-
-/** Up to version 0.6.0, a result was a bare answer: see `earlier-parts.ts`. */
-const matrix = v.lazy((result) => (v.is(v.object({ id: v.unknown() }), result) ? rowResult : rowAnswer));
+const matrix = v.lazy((result) => (v.is(v.object({ id: v.unknown() }), result) ? rowResult : earlierAnswer));
 
 /** The schema of the result of one run, by command. */
 export const resultSchemas: Readonly<Record<(typeof sweepingCommands)[number], Schema<unknown>>> = {

@@ -7,19 +7,17 @@ import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { findSource } from "../../checker/decide/index.ts";
+import { answering, isRefuted } from "../../checker/decide/index.ts";
 import {
+  type ClaimResult,
   calmScenario,
   canonical,
   type DecideOptions,
   type Decision,
-  deciding,
-  type Exploration,
   type ExploreOptions,
   judge,
   type Progress,
   type Scenario,
-  type Verdict,
 } from "../../checker/index.ts";
 
 /** What a protocol may keep: groups of claims. A group is searched only if those before it hold. */
@@ -86,7 +84,7 @@ export function* probe(
   const limits = { maxStates, maxCells: Math.ceil(maxStates / 4) };
   for (const claims of guarantee(scenario.nodes)) {
     const asked = changed(model, { claims });
-    const decision = yield* deciding(asked, scenario, { ...options, ...limits, ...effort });
+    const decision = yield* answering(asked, scenario, { ...options, ...limits, ...effort });
     const outcome = readOutcome(decision);
     if (outcome === "nothing found" && isBuiltIn) return replayKnown(asked, decision);
     if (outcome !== "holds") return outcome;
@@ -104,10 +102,10 @@ const effort: DecideOptions = {
 
 /** Looks for a violation among the known runs. `check` counts them, too, so its search needs no states. */
 function replayKnown(model: Model, decision: Decision): Outcome {
-  const [found] = countKnownRuns(model, decision).trial?.refutations ?? [];
+  const found = countKnownRuns(model, decision).verdicts.find(isRefuted);
   if (found === undefined) return "nothing found";
-  const { claim } = found.verdicts[0]!;
-  return { claim, scenario: listDifferences(found.scenario), relativeEpochs: false, symmetry: false, states: 0 };
+  const { claim, evidence } = found;
+  return { claim, scenario: listDifferences(evidence.scenario), relativeEpochs: false, symmetry: false, states: 0 };
 }
 
 function readOutcome(decision: Decision): Outcome {
@@ -116,18 +114,18 @@ function readOutcome(decision: Decision): Outcome {
   const { outcome, failed } = judge(decision, { countsUnclaimed: true, mustBeTested });
   const broken = failed.filter(({ kind }) => kind !== "sometimes");
   // A command can repeat a search, but not the replay of a run that was found for another claim.
-  const violated = broken.find(({ decidedBy }) => decidedBy !== "replay") ?? broken[0];
-  if (violated !== undefined) return describeRun(findSource(violated.claim, decision.trial) ?? decision, violated);
+  const violated = broken.find(({ evidence }) => evidence.method !== "replay") ?? broken[0];
+  if (violated !== undefined) return describeRun(violated);
   if (!verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated")) return "nothing found";
   return outcome === "passed" ? "holds" : "not tested";
 }
 
-function describeRun(search: Exploration, { claim, bounds, decidedBy, liveness, foundWith = search }: Verdict): Run {
+function describeRun({ claim, liveness, evidence }: ClaimResult): Run {
   // With an option that names a reduction, `check` would search state by state. Without one it gets to diagrams, too.
-  const isOnDiagrams = liveness === undefined && (decidedBy === "rounds" || decidedBy === "diagrams");
-  const { relativeEpochs, symmetry } = isOnDiagrams ? { relativeEpochs: false, symmetry: false } : foundWith;
-  const { states, walks } = foundWith;
-  const scenario = listDifferences({ ...search.scenario, bounds: { ...search.scenario.bounds, ...bounds } });
+  const isOnDiagrams = liveness === undefined && (evidence.method === "rounds" || evidence.method === "diagrams");
+  const { relativeEpochs, symmetry } = isOnDiagrams ? { relativeEpochs: false, symmetry: false } : evidence;
+  const { states, walks } = evidence;
+  const scenario = listDifferences(evidence.scenario);
   const walked = walks && { walks: { walks: walks.taken, steps: walks.steps, seed: walks.seed } };
   return { claim, scenario, relativeEpochs, symmetry, states, ...walked };
 }

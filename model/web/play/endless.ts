@@ -3,9 +3,8 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { isFinished } from "../../checker/decide/index.ts";
-import { deciding, type Verdict } from "../../checker/index.ts";
-import { asWhole } from "../../matrix/answer.ts";
+import { answering, asWidest, isFinished } from "../../checker/decide/index.ts";
+import type { Verdict } from "../../checker/index.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";
@@ -33,7 +32,7 @@ export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Genera
   const { algorithm, simulation } = game;
   const here = placesOf(game, codes).at(-1)!;
   const scenario = { ...game.scenario, bounds: boundsFrom(algorithm, simulation.snapshot(here)) };
-  const search = deciding(simulation.modelFrom(here), scenario, {
+  const search = answering(simulation.modelFrom(here), scenario, {
     parameters: setting.changes?.["parameters"],
     maxStates,
     // The command line serves the page with a policy that forbids compiled code.
@@ -47,7 +46,7 @@ export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Genera
   for (; step.done !== true; step = search.next()) {
     yield { ...report, states: step.value.states, depth: step.value.depth };
   }
-  const whole = asWhole(step.value);
+  const whole = asWidest(step.value);
   yield {
     ...report,
     states: whole.states,

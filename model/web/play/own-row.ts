@@ -1,6 +1,6 @@
 /** The row of the map for a protocol that is not recorded. It is what `interregnum matrix` computes. */
 import type { Entry } from "../../catalogue/entry.ts";
-import { type Answer, asExplored } from "../../matrix/answer.ts";
+import type { Answer } from "../../matrix/answer.ts";
 import { decideAnyEntry } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
 import { type CellResult, foundIn, recoveryOf, safetyOf, shownOf } from "../../matrix/cell-result.ts";
@@ -41,15 +41,13 @@ function describeCell(cell: CellResult): OwnCell {
   const leaders = safetyOf(cell);
   const after = recoveryOf({ ...cell, recovery: cell.recovery! });
   const because = leaders.because ?? after.because;
-  const shown =
-    because === null
-      ? { verdict: undefined, exploration: cell.exploration, entry: cell.entry }
-      : shownOf(cell, because);
-  const { algorithm, crisis, scenario, parameters } = asExplored(shown.entry, shown.exploration);
+  const shown = because === null ? undefined : shownOf(cell, because);
+  const { algorithm, crisis, parameters } = shown?.entry ?? cell.entry;
+  const { scenario } = shown?.verdict.evidence ?? cell.exploration;
   const start = beginAtStart(
     settingFor(algorithm, crisis, scenario, parameters === algorithms[algorithm]!.model.parameters ? null : parameters),
   );
-  const trace = shown.verdict?.trace;
+  const trace = shown?.verdict.trace;
   const places = trace === undefined ? start.places : placesOf(start.game, wayAlong(start.game, null, trace).codes);
   return {
     fault: plainName(cell.entry.crisis!),

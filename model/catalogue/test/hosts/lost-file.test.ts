@@ -1,9 +1,9 @@
 // @module-tag long
 import { expect, test } from "vitest";
 import { findFailover } from "../../../checker/decide/failover.ts";
-import { refuteBeyondBounds } from "../../../checker/decide/refute.ts";
 import { finish } from "../../../checker/explore/explore.ts";
 import { calmScenario, explore, type Scenario } from "../../../checker/index.ts";
+import { refuteBeyondBounds } from "../../../checker/test/support/refute.ts";
 import { makeLostFileModel } from "./lost-file.ts";
 
 const wiped = (bounds: Scenario["bounds"]): Scenario => ({ ...calmScenario, crashes: 1, amnesia: 1, bounds });

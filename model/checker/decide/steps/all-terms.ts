@@ -62,7 +62,7 @@ export function* searchAllTerms(inquiry: Inquiry, { rung, claims }: Question): G
   if (Object.keys(scenario.bounds).length > 0 || !suitsAllEpochs(model, scenario) || inquiry.hasFalseEpochs) return;
   const growth = yield* inquiry.findGrowth(scenario, [], { isBrief: true });
   const hasRisen =
-    rung.milder !== undefined && findings.listEvidence(rung.milder).some(({ search }) => search.isOneGraph);
+    rung.milder !== undefined && findings.listSearches(rung.milder).some(({ search }) => search.isOneGraph);
   const isGrowing = typeof growth?.field === "string" || hasRisen;
   yield* graphs.build({ ...ask(inquiry, { rung, claims }), isGrowing }, limit(inquiry, scenario, rung.isRequired));
   noteRefusals(inquiry, scenario);

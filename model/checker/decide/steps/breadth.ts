@@ -50,7 +50,7 @@ export function* searchWhole(inquiry: Inquiry, { rung, claims }: Question): Gene
 
 /** A first search on a rung that has had none. */
 export function* glance(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
-  const hasSearch = inquiry.findings.listEvidence(rung).length > 0;
+  const hasSearch = inquiry.findings.listSearches(rung).length > 0;
   if (hasSearch || rung.change === "more processes") return;
   const asked = claims.filter(({ kind }) => kind !== "sometimes" || rung.change === "requests");
   if (asked.length > 0) yield* searchFirstLevels(inquiry, { rung, claims: asked });
@@ -65,7 +65,7 @@ export function* seemsEndless(inquiry: Inquiry, { rung }: Question): Generator<P
 export function* seemsFinite(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, boolean> {
   const { findings, isOneOfMany: isBrief } = inquiry;
   if ((yield* inquiry.findGrowth(rung.scenario, claims, { isBrief })) !== null) return false;
-  return findings.listEvidence(rung).every(({ search }) => search.growth === undefined);
+  return findings.listSearches(rung).every(({ search }) => search.growth === undefined);
 }
 
 /**

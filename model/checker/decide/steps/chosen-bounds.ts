@@ -78,7 +78,7 @@ export function* searchFar(inquiry: Inquiry, { rung, claims }: Question): Genera
   if (!isWanted() || isEmpty(lowest) || "inflight" in narrow(scenario, lowest).bounds) return;
   // Many bugs show in the first election, and that has a small part of the states of two.
   const isCovered = inquiry.findings
-    .listEvidence(rung)
+    .listSearches(rung)
     .some(({ scope, search }) => scope === "narrow" && !search.stopped);
   if (wide !== lowest && !isCovered) yield* searchAndEarn(inquiry, ask(), lowest, budget.work);
   const known = wide === null || !isWanted() ? null : yield* findReplacement(inquiry, scenario);

@@ -66,7 +66,7 @@ function* searchWithoutBounds(inquiry: Inquiry, question: Question): Generator<P
 
 /** The bounds that have passed their test on a rung, if any. */
 function findTestedBounds({ findings }: Inquiry, rung: Question["rung"] | undefined): Scenario["bounds"] | undefined {
-  return rung && findings.listEvidence(rung).findLast(({ scope }) => scope === "default")?.search.scenario.bounds;
+  return rung && findings.listSearches(rung).findLast(({ scope }) => scope === "default")?.search.scenario.bounds;
 }
 
 /** Looks on diagrams for infinite runs with more messages in flight than the bounds allow. */

@@ -30,6 +30,11 @@ export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
   yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
 }
 
+/** The same as a test of default bounds. */
+export function* huntBeyondBounds(inquiry: Inquiry): Generator<Progress, void> {
+  if (inquiry.hasDefaultBounds) yield* huntBriefly(inquiry);
+}
+
 /** Many runs for the questions that a pass needs, and that no quick search has answered. */
 export function* huntLonger(inquiry: Inquiry): Generator<Progress, void> {
   const { rungs, budget, findings, options } = inquiry;
@@ -37,7 +42,7 @@ export function* huntLonger(inquiry: Inquiry): Generator<Progress, void> {
     kind !== "sometimes" && findings.list(name, "suspect").length === 0;
   const required = rungs.filter((rung) => rung.isRequired && inquiry.listOpen(rung).some(isWorth));
   // Default bounds mostly give an answer, and the runs only test them.
-  const isTest = required.every((rung) => inquiry.listUnanswered(rung).filter(isWorth).length === 0);
+  const isTest = inquiry.hasDefaultBounds && inquiry.listUnanswered(inquiry.given).filter(isWorth).length === 0;
   // The claims of recovery are one question, and a long run has answered it.
   const isSuspected = options.isRecovery === true && !inquiry.claims.filter(isLiveness).every(isWorth);
   const moves = budget.longMoves / (isTest || isSuspected ? 10 : 1);

@@ -3,18 +3,17 @@
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../spec/claims/fencing.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
-import { findSource, isOpenClaim, isUntested } from "../../../checker/decide/index.ts";
+import { isOpenClaim, isUntested } from "../../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
 import {
+  type ClaimResult,
   type Decision,
-  type Exploration,
   judge,
   type Scenario,
   type Trace,
   type Verdict,
 } from "../../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../../checker/semantics/scenario.ts";
-import { asExplored } from "../../../matrix/answer.ts";
 import {
   type CellResult,
   findLongRunIn,
@@ -135,7 +134,7 @@ function readRecovery(found: CellResult & RecoveryResult): Cell {
   const { entry, recovery } = found;
   const answer = recoveryOf(found);
   const { because, outlook, isWithinBounds } = answer;
-  const { scenario, acceptedWithin }: Decision = recovery.exploration;
+  const { scenario, acceptedWithin } = recovery.exploration;
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
@@ -165,11 +164,10 @@ function markClaim(verdict: Verdict): Mark {
   return markOf(verdict.verdict);
 }
 
-function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
-  const { claim, claimed, notTested, withRequests } = verdict;
-  const source: Exploration = findSource(claim, own.trial) ?? own;
+function readClaim(entry: Entry, own: Decision, verdict: ClaimResult): Cell {
+  const { claim, claimed, notTested, withRequests, evidence: source } = verdict;
   const { word, isWithinBounds } = markClaim(verdict);
-  const bounds = { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds };
+  const bounds = { ...own.scenario.bounds, ...source.scenario.bounds };
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
@@ -188,7 +186,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   const run = findLongRunOf(verdict, own.scenario);
   if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace, listDecisive } };
   if (word !== "violated") return cell;
-  const command = `${commandForRun(asExplored(entry, source), verdict)}${writeFairness(entry, verdict)} ${selectClaim(entry, claim)}`;
+  const command = `${commandForRun(entry, verdict)}${writeFairness(entry, verdict)} ${selectClaim(entry, claim)}`;
   return { ...cell, reason: { ...explain(verdict, command), listDecisive } };
 }
 
@@ -214,8 +212,8 @@ export function listBrokenPromises(entry: Entry, own: Decision): readonly Broken
     .failed.filter(({ kind }) => kind !== "sometimes")
     .map((verdict) => {
       const { words, command } = readClaim(entry, own, verdict).reason!;
-      const { claim, title, trace } = verdict;
-      const { scenario } = findSource(claim, own.trial) ?? own;
+      const { claim, title, trace, evidence } = verdict;
+      const { scenario } = evidence;
       // The row “four nodes” differs from the others by more than its faults.
       const size = scenario.nodes > 3 ? ` with ${scenario.nodes} processes` : "";
       return {

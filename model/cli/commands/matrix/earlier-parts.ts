@@ -21,6 +21,7 @@ import type { Context, Merged } from "../../options/command.ts";
 import { build } from "../../process/version.ts";
 import { refuseResults } from "../../sweep/sweep.ts";
 import { listFaults } from "./cells.ts";
+import { type EarlierAnswer, restoreEvidence } from "./earlier-evidence.ts";
 import type { RowResult } from "./matrix-runs.ts";
 import { leaveUnanswered, type RowAnswer } from "./matrix-task.ts";
 
@@ -95,8 +96,9 @@ export function translateParts(entries: readonly Entry[], context: Context): Mer
   const present = entries.filter((entry) => numbered.includes(entry));
   const found = present.map((entry, run): readonly [number, RowResult] => {
     const [number, stored] = merged.found[numbered.indexOf(entry)]!;
-    if (!hasFaultsOf(entry, stored as RowAnswer)) throw refuseResults(merged, `run ${number} is not about ${entry.id}`);
-    return [run, { id: entry.id, answer: translateAnswer(entry, stored as RowAnswer) }];
+    if (!hasFaultsOf(entry, stored as EarlierAnswer))
+      throw refuseResults(merged, `run ${number} is not about ${entry.id}`);
+    return [run, { id: entry.id, answer: translateAnswer(entry, stored as EarlierAnswer) }];
   });
   const lacking = entries.filter((entry) => isSearched(entry) && !present.includes(entry));
   if (lacking.length > 0)
@@ -141,7 +143,7 @@ function listAdditions(entries: readonly Entry[]): readonly (readonly Entry[])[]
 }
 
 /** Whether a result has the kinds of fault of a row. Their amounts differ between versions. */
-function hasFaultsOf(entry: Entry, { safety, recovery }: RowAnswer): boolean {
+function hasFaultsOf(entry: Entry, { safety, recovery }: EarlierAnswer): boolean {
   const searched = (safety ?? recovery)?.exploration.scenario;
   // Recovery may assume a further restart.
   const candidates = safety === undefined ? [entry, lookedAtForRecovery(entry)] : [entry];
@@ -157,8 +159,8 @@ function describeFaults(scenario: Scenario): string {
   return JSON.stringify([nodes, timing, network === "fifo", links === null, failingLinks, budgets]);
 }
 
-function translateAnswer(entry: Entry, stored: RowAnswer): RowAnswer {
-  const answer = replaceOutdatedLeaders(moveLongPauses(stored));
+function translateAnswer(entry: Entry, stored: EarlierAnswer): RowAnswer {
+  const answer = moveLongPauses(restoreEvidence(replaceOutdatedLeaders(stored)));
   // Up to version 0.5.0, a row had results even if the options had removed a fault of it.
   return answer.isRestOpen === undefined ? leaveUnanswered(entry, answer) : answer;
 }
@@ -177,7 +179,7 @@ function moveLongPauses(answer: RowAnswer): RowAnswer {
  * Up to version 0.5.0, some rows compared a leader only with the epochs that are known. That shows that no refused leader
  * stays only as far as every epoch that had a leader is known, which another search has decided.
  */
-function replaceOutdatedLeaders(answer: RowAnswer): RowAnswer {
+function replaceOutdatedLeaders(answer: EarlierAnswer): EarlierAnswer {
   const { safety, recovery, trial } = answer;
   const others = [...(trial?.runs ?? []), ...(safety ? [safety.exploration] : [])].flatMap(({ verdicts }) => verdicts);
   const known = readVerdict({ isUnearned: trial?.isUnearned === true }, others, ledEpochsAreKnown().name);

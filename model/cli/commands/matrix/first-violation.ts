@@ -1,8 +1,11 @@
 /** The first violated promise is reported before the table is finished. */
+import { isLiveness } from "../../../../spec/claim.ts";
 import { crashAndPartition } from "../../../catalogue/crises.ts";
-import type { Entry } from "../../../catalogue/entry.ts";
-import type { Decision, Exploration, Limits } from "../../../checker/index.ts";
-import { searchEarly } from "../../../matrix/early-search.ts";
+import { changed, type Entry } from "../../../catalogue/entry.ts";
+import { listPromises } from "../../../catalogue/promised.ts";
+import { answering } from "../../../checker/decide/index.ts";
+import { type Decision, InputError, type Limits, type Progress } from "../../../checker/index.ts";
+import { findForeign } from "../../../checker/semantics/foreign.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { countAllRuns } from "../../../matrix/shared-runs.ts";
 import { hanging } from "../../../output/text/layout.ts";
@@ -15,11 +18,11 @@ import type { RowAnswer } from "./matrix-task.ts";
 
 export interface EarlyViolation {
   readonly entry: Entry;
-  readonly found: Exploration;
+  readonly found: Decision;
   readonly broken: BrokenPromise;
 }
 
-/** Searches first under a crash and a partition, which contain four other rows. */
+/** Hunts first under a crash and a partition, which contain four other rows. */
 export async function findEarlyViolation(
   entries: readonly Entry[],
   { mostStates }: Question,
@@ -28,16 +31,33 @@ export async function findEarlyViolation(
 ): Promise<EarlyViolation | undefined> {
   const entry = entries.find(({ crisis }) => crisis === crashAndPartition.name);
   if (entry === undefined || entry.missingFault !== undefined) return undefined;
-  const search = searchEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
+  const search = huntEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
   const found = await watched(search, terminal, { what: `${entry.id}: `, patience: 0 });
   const broken = found && listBrokenPromises(entry, found)[0];
   return broken ? { entry, found, broken } : undefined;
 }
 
+/** Looks for a violation of the promises about states and steps. Yields progress. */
+function* huntEarly(entry: Entry, limits: Limits): Generator<Progress, Decision | null> {
+  const { own, scenario, parameters, given = [] } = entry;
+  // After an error, another program answers no more, and all other rows would be lost.
+  if (own === undefined || findForeign(own.protocol) !== undefined) return null;
+  const briefly = { effort: "hunt", endAtViolation: true, findsGrowth: false, findsDeadEnd: false } as const;
+  const options = { ...limits, ...briefly, parameters, triesRequests: !given.includes("requests") };
+  try {
+    const claims = listPromises(entry).filter((claim) => !isLiveness(claim));
+    return claims.length === 0 ? null : yield* answering(changed(own, { claims }), scenario, options);
+  } catch (error) {
+    // The rows report a faulty protocol, each with its own faults.
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
 /** The answer of that row with this run, which its own searches may have missed. */
 export function addEarlyViolation(answer: RowAnswer, { entry, found, broken }: EarlyViolation): RowAnswer {
   const { own, page } = answer;
-  const add = (decision: Decision): Decision => countAllRuns(entry.own!, decision, [found]);
+  const add = (decision: Decision): Decision => countAllRuns(entry.own!, decision, found.verdicts);
   return {
     ...answer,
     early: broken,

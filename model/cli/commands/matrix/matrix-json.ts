@@ -1,7 +1,7 @@
 /** `matrix --json`. */
 import { type Row, rows } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
-import type { Decision, Verdict } from "../../../checker/index.ts";
+import type { Verdict } from "../../../checker/index.ts";
 import {
   type CellResult,
   findLongRunIn,
@@ -31,18 +31,20 @@ export function asJson(all: readonly CellResult[], seconds: number, shown: reado
   const cell = (evidence: CellResult): unknown => {
     const { entry, exploration, recovery } = evidence;
     const { verdicts, scenario, states, transitions, depth, cut, exhaustive, stopped } = exploration;
-    const { requests }: Decision = evidence.own ?? exploration;
-    const { verdict, exploration: shown } = shownOf(evidence, entry.promise!);
+    const { requests } = evidence.own ?? exploration;
+    const { verdict } = shownOf(evidence, entry.promise!);
     return {
       crisis: entry.crisis,
-      verdict: verdict.verdict === "holds within bounds" && evidence.trial?.isUnearned ? "undecided" : verdict.verdict,
+      verdict: verdict.verdict,
       leaders: leadersOf(evidence),
       proved: findProvedClaim(entry),
       answers: { safety: safetyOf(evidence), ...(hasRecovery(evidence) && { recovery: recoveryOf(evidence) }) },
       ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },
       ...(verdict.trace === undefined
         ? {}
-        : { counterexample: { network: shown.scenario.network, steps: verdict.steps, trace: verdict.trace } }),
+        : {
+            counterexample: { network: verdict.evidence.scenario.network, steps: verdict.steps, trace: verdict.trace },
+          }),
       verdicts: verdicts.map(briefly),
       ...(recovery === undefined ? {} : { recovers: recoveryAsJson(recovery) }),
       ...(evidence.own === undefined ? {} : { own: evidence.own.verdicts.map(briefly) }),

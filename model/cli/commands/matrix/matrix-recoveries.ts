@@ -32,7 +32,7 @@ export function recoveries(
   return sweepOf({ entries, safety: false, recovery: true }, (gathered, seconds) => {
     const all = gathered.flatMap(({ entry, answer }) => {
       const recovery = recoveryEvidenceIn(answer, entry);
-      return recovery === undefined ? [] : { recovery, trial: answer.trial };
+      return recovery === undefined ? [] : { ...answer, recovery };
     });
     terminal.out(json ? JSON.stringify(asJson(all, seconds), null, 2) : asText(all, { seconds, trace }, terminal));
     const isInterrupted = all.some(({ recovery }) => recovery.exploration.stopped === "interrupted");

@@ -1,10 +1,10 @@
 /** `interregnum matrix`: algorithms under every crisis. */
 
 import { InputError } from "../../../checker/index.ts";
-import { isOnePass } from "../../../matrix/brief.ts";
 import { type CellResult, foundIn, hasRecovery, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import { isOpen, markOf } from "../../../matrix/marks.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
+import { isOnePass } from "../../../matrix/recorded.ts";
 import { nameVerdict } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";

@@ -1,17 +1,15 @@
-/** Tries to refute claims that hold within bounds, by searches beyond the bounds. */
+/** A second opinion on what holds within bounds: the walks of the explorer, and searches with raised bounds. */
 
-import { isLiveness } from "../../../spec/claim.ts";
-import type { Model } from "../../../spec/model.ts";
-import { fromJson } from "../../../spec/values.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { exploring } from "../explore/explore.ts";
-import type { ExploreOptions } from "../explore/options.ts";
-import type { Exploration } from "../explore/result.ts";
-import { findMeasure } from "../semantics/measures.ts";
-import type { Scenario } from "../semantics/scenario.ts";
-import type { Snapshot } from "../semantics/trace-types.ts";
-import type { Progress } from "../state-space/limits.ts";
-import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "./failover.ts";
+import { isLiveness } from "../../../../spec/claim.ts";
+import type { Model } from "../../../../spec/model.ts";
+import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "../../decide/failover.ts";
+import { fitBounds } from "../../decide/fit-bounds.ts";
+import { exploring } from "../../explore/explore.ts";
+import type { ExploreOptions } from "../../explore/options.ts";
+import type { Exploration } from "../../explore/result.ts";
+import type { Scenario } from "../../semantics/scenario.ts";
+import type { Progress } from "../../state-space/limits.ts";
 
 /** The options of {@link refuteBeyondBounds}. */
 export interface RefuteOptions extends ProbeOptions {
@@ -49,9 +47,9 @@ export function* refuteBeyondBounds<V extends Vocabulary>(
     for (const verdict of exploration.verdicts) {
       if (verdict.verdict !== "violated" || !claims.includes(verdict.claim)) continue;
       claims = claims.filter((name) => name !== verdict.claim);
-      const search = { ...exploration, verdicts: [verdict] };
       const isWalk = exploration.strategy === "walk";
-      found.push(isWalk ? fitBounds(model, { ...search, scenario: { ...beyond, bounds: scenario.bounds } }) : search);
+      const needed = isWalk ? fitBounds(model, { ...beyond, bounds: scenario.bounds }, verdict.trace!) : beyond;
+      found.push({ ...exploration, scenario: needed, verdicts: [verdict] });
     }
   }
   return found;
@@ -80,21 +78,4 @@ function listAttempts(
     ...networks.map((network) => [{ ...scenario, network, bounds: {} }, walking] as const),
     ...rises.map((some) => [raiseBounds(scenario, some), { ...common, relativeEpochs, symmetry, maxStates }] as const),
   ];
-}
-
-/** A search with one counterexample, whose bounds are raised as far as that needs. Those that cannot be read from it are left out. */
-export function fitBounds<V extends Vocabulary>(model: Model<V>, search: Exploration): Exploration {
-  const { bounds } = search.scenario;
-  const trace = search.verdicts[0]!.trace!;
-  const snapshots = [trace.initial, ...trace.steps.map(({ after }) => after)];
-  const fitted = Object.entries(bounds).flatMap(([name, most]) => {
-    const measure = findMeasure(model, name);
-    if (measure === undefined && name !== "inflight") return [];
-    const measureAll = ({ processes }: Snapshot): readonly number[] =>
-      measure === undefined
-        ? [processes.flatMap(({ inbox }) => inbox).length]
-        : processes.flatMap(({ state }) => (state === undefined ? [] : measure(fromJson(state))));
-    return [[name, Math.max(most, ...snapshots.flatMap(measureAll))] as const];
-  });
-  return { ...search, scenario: { ...search.scenario, bounds: Object.fromEntries(fitted) } };
 }

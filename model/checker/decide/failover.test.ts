@@ -4,8 +4,8 @@ import { leaseModel } from "../../../impl/algorithms/lease/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { explore, finish } from "../explore/explore.ts";
 import { calmScenario } from "../semantics/scenario.ts";
+import { refuteBeyondBounds } from "../test/support/refute.ts";
 import { findFailover, raiseBounds, raiseBoundsUntilFailover } from "./failover.ts";
-import { refuteBeyondBounds } from "./refute.ts";
 
 const claims = ["at most one leads"];
 const firstTerm = { ...calmScenario, partitions: 1, bounds: { term: 1 } };
