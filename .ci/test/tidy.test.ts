@@ -26,6 +26,7 @@ const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest
 const readersOfStoredData: readonly string[] = [
   "impl/hosts/portable/kept.ts",
   "model/catalogue/earlier/",
+  "model/cli/commands/matrix/earlier-evidence.ts",
   "model/cli/commands/matrix/earlier-parts.ts",
   "model/cli/commands/matrix/expect/file.ts",
   "model/cli/sweep/results.ts",

@@ -34,11 +34,13 @@ function readCells(printed: string): ReadonlyMap<string, readonly string[]> {
   return cells;
 }
 
-/** The output of the built command, which must end with status 0. */
-async function runCommand(args: readonly string[], signal: AbortSignal): Promise<string> {
+/** The output of the built command, which must end with this status. */
+async function runCommand(args: readonly string[], status: number, signal: AbortSignal): Promise<string> {
   const bin = fileURLToPath(new URL("../../model/cli/bin.js", import.meta.url));
   const env = { ...process.env, FORCE_COLOR: undefined };
-  const { stdout } = await promisify(execFile)(process.execPath, [bin, ...args], { env, signal, maxBuffer: 1 << 28 });
+  const running = promisify(execFile)(process.execPath, [bin, ...args], { env, signal, maxBuffer: 1 << 28 });
+  const { stdout } = await running.catch((error: { readonly stdout: string }) => error);
+  expect(running.child.exitCode).toBe(status);
   return stdout;
 }
 
@@ -59,13 +61,14 @@ test("`interregnum --all` prints the pinned matrix, and commands for its failure
   signal,
 }) => {
   // A part has the results as data, and `merge` prints them. So one computation serves both comparisons.
-  const part = await runCommand(["--all", "--shard", "1/1"], signal);
+  const part = await runCommand(["--all", "--shard", "1/1"], 0, signal);
   expectPinnedRecoveries(part);
   const directory = mkdtempSync(join(tmpdir(), "interregnum-matrix-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, "part.json");
   writeFileSync(file, part);
-  const stdout = await runCommand(["merge", file], signal);
+  const stdout = await runCommand(["merge", file], 3, signal);
+  expect(stdout).toMatch(/one is open for itai-rodeh under slow network, synod under\s/);
   expect(stdout).toContain("npx interregnum check bully --crisis lost-message --claim epochs-tell-leaders-apart");
   expect(stdout).toContain("npx interregnum check bully --crisis missing-link --recovers");
   expect(stdout).toContain(

@@ -23,7 +23,7 @@ test("in the token ring, both sides lead, and the minority can have the higher e
   expect(explore(changed(model, { claims: [claim] }), scenario, { parameters }).verdicts[0]!.verdict).toBe("holds");
 });
 
-test("an election beyond the bounds keeps the sign for bounds, since the graph in all terms cannot rule it out", () => {
+test("an election counts also if it lies beyond the bounds", () => {
   const raft = findRow("raft");
   const { protocol } = raft.model;
   const leadership: typeof protocol.leadership = (cluster, state) => {
@@ -32,5 +32,5 @@ test("an election beyond the bounds keeps the sign for bounds, since the graph i
   };
   const model = changed(raft.model, { protocol: { ...protocol, leadership } });
   const answers = [0, 1].map((term) => electsInMinority({ ...raft, model, bounds: { term } }));
-  expect(answers).toEqual(["no ≤", "yes"]);
+  expect(answers).toEqual(["yes", "yes"]);
 });

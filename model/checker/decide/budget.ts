@@ -84,7 +84,8 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
     moves: Math.min(10_000, movesForAState * states),
     longMoves: Math.max(states, Math.min(usualStatesOfACell, movesForAState * states)),
   };
-  if (effort === "hunt") return { ...glance, moves: glance.longMoves };
+  // These plans have only one hunt.
+  if (effort === "hunt" || effort === "page") return { ...glance, moves: glance.longMoves / 2 };
   if (effort !== "cell" || times < 1) return glance;
   const work = 10_000 * times;
   const whole = Math.min(usualMostStates, 100 * states);

@@ -32,7 +32,8 @@ function choose<V extends Vocabulary>(
   options: ExploreOptions = {},
   budget: Partial<Budget> = withoutBreadth,
 ): Exploration {
-  return decide(model, scenario, { ...options, triesRequests: false, findsDeadEnd: false, budget });
+  const decision = decide(model, scenario, { ...options, triesRequests: false, findsDeadEnd: false, budget });
+  return { ...decision, verdicts: decision.verdicts.map(({ evidence: _, ...verdict }) => verdict) };
 }
 
 function listVerdicts({ verdicts }: Exploration): unknown {

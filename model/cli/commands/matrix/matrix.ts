@@ -7,7 +7,7 @@ import { mostProcesses } from "../../../matrix/more-processes.ts";
 import { isOnePass } from "../../../matrix/recorded.ts";
 import { nameVerdict } from "../../../output/text/claims.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
-import { counted, grouped } from "../../../output/text/words.ts";
+import { counted, grouped, listed } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
 import type { Command, Context } from "../../options/command.ts";
 import { parsed } from "../../options/options.ts";
@@ -19,6 +19,7 @@ import { formatMarksOf, legendOf, marksOf, paintMark } from "../../report/answer
 import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
+import { labelResult } from "../../report/status.ts";
 import { swept } from "../../sweep/sweep.ts";
 import { translateParts } from "./earlier-parts.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
@@ -30,6 +31,7 @@ import { breachLines, premises, recoveries, recoveryBreaches } from "./matrix-re
 import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
 import { isViolated, statusOf } from "./matrix-status.ts";
+import { isUnfinished } from "./unfinished.ts";
 
 /** The command `matrix`, which also takes options that are given without a command. */
 export const matrix: Command = {
@@ -178,7 +180,15 @@ function asText(
     ...recoveryBreaches(all.filter(hasRecovery), asWide),
     ...(traces ? [...recoveries.flatMap((evidence) => breachLines(evidence, asWide)), ""] : []),
     ...wrapped(`${grouped(states)} states in ${seconds.toFixed(1)} s of processor time.`, width),
+    ...describeOpenPromises(all, terminal).flatMap((sentence) => wrapped(sentence, width)),
   ].join("\n");
+}
+
+/** Why the status is 3, if no promise is broken and some are open. */
+function describeOpenPromises(all: readonly CellResult[], { paint }: Terminal): readonly string[] {
+  const open = all.filter(isUnfinished).map(({ entry }) => `${entry.row} under ${entry.crisis}`);
+  if (open.length === 0 || all.some(isViolated)) return [];
+  return [`${labelResult(3, paint)} no broken promise was found, but one is open for ${listed(open)}.`];
 }
 
 /** Why a store is not protected: the counterexamples, each with a command on one line so that it can be copied. */
