@@ -37,7 +37,9 @@ export function* decideWithStore(
   const claims = listLackingRestart(model, scenario);
   if (claims.length === 0) return first;
   const restarts = countAssumedRestarts({ model, scenario });
-  const second = yield* answering(changed(model, { claims }), { ...scenario, restarts }, options);
+  // The scenario of a page has no restart, so a run in which the process stays down would be fair there.
+  const { fitted: _, ...unfitted } = options;
+  const second = yield* answering(changed(model, { claims }), { ...scenario, restarts }, unfitted);
   // These claims keep the premises of the row.
   const again = first.verdicts
     .filter(({ claim }) => claims.some(({ name }) => name === claim))

@@ -11,10 +11,10 @@ import { type Limits, usualMostStates } from "../state-space/limits.ts";
  * - `check`: a single question. `maxStates` limits every search
  * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
  * - `glance`: the same, but no search goes beyond it
- * - `hunt`: only the first search and a hunt, to report a common bug before a table is begun
+ * - `early`: only the hunt and a few seconds breadth first, to report a common bug before a table is begun
  * - `page`: only the fitted search of a built-in algorithm, and the tests of its bounds
  */
-export type Effort = "check" | "cell" | "glance" | "hunt" | "page";
+export type Effort = "check" | "cell" | "glance" | "early" | "page";
 
 export interface Budget {
   /** The states of the first search, and of one in a scenario that no verdict needs. */
@@ -84,8 +84,9 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
     moves: Math.min(10_000, movesForAState * states),
     longMoves: Math.max(states, Math.min(usualStatesOfACell, movesForAState * states)),
   };
-  // These plans have only one hunt.
-  if (effort === "hunt" || effort === "page") return { ...glance, moves: glance.longMoves / 2 };
+  // That plan has only one hunt.
+  if (effort === "page") return { ...glance, moves: glance.longMoves / 2 };
+  if (effort === "early" && times >= 1) return { ...glance, plain: ofCheck.plain, workDespiteGrowth: 1_250 };
   if (effort !== "cell" || times < 1) return glance;
   const work = 10_000 * times;
   const whole = Math.min(usualMostStates, 100 * states);

@@ -8,11 +8,18 @@ import type { Effort } from "./budget.ts";
 import type { Inquiry, Step } from "./inquiry.ts";
 import type { Rung } from "./questions.ts";
 import { examineEpochs, extendAllTerms, recallAllTerms, searchAllTerms } from "./steps/all-terms.ts";
-import { glance, searchFirstLevels, searchIfFinite, searchIfGrowing, searchWhole } from "./steps/breadth.ts";
+import {
+  glance,
+  searchFirstLevels,
+  searchFurther,
+  searchIfFinite,
+  searchIfGrowing,
+  searchWhole,
+} from "./steps/breadth.ts";
 import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
 import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
-import { searchFirstState, searchFitted } from "./steps/fitted.ts";
+import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts";
 import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
@@ -42,9 +49,10 @@ const usualPlan: Plan = [
   [searchRunsInSets, "required"],
   [searchWhole, "required"],
   [searchInRounds, "required"],
-  // 7. Bounds, raised until a leader is replaced.
+  // 7. Bounds: the default ones, those of an algorithm's page, and then ones that rise until a leader is replaced.
   [testDefaultBounds, "required"],
-  [searchFitted, "required"],
+  [searchFitted, "once"],
+  [extendFitted, "required"],
   [searchRisingBounds, "required"],
   [searchFar, "once"],
   [searchLoopsWithinBounds, "once"],
@@ -64,9 +72,10 @@ const planOfOneSearch: Plan = [
 
 /** The plans of the lowest efforts are parts of the usual one. */
 const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
-  hunt: [
+  early: [
     [searchFirstLevels, "once"],
     [huntBriefly, "once"],
+    [searchFurther, "once"],
   ],
   page: [
     [searchFitted, "once"],

@@ -76,7 +76,8 @@ export function* isWorthWhole(inquiry: Inquiry, question: Question): Generator<P
   return inquiry.isOneOfMany ? isEmpty(yield* chooseBounds(inquiry, question)) : yield* seemsFinite(inquiry, question);
 }
 
-function* searchFurther(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+/** The second search with the real epochs. */
+export function* searchFurther(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
   const { plain, first, workDespiteGrowth, whole } = inquiry.budget;
   const open = inquiry.listUnanswered(rung, claims);
   if (open.length === 0 || plain <= first) return;

@@ -21,45 +21,53 @@ import { findFailover, mostStatesForAProbe } from "../failover.ts";
 import type { Inquiry, Question } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
 import { type Fitted, share } from "../options.ts";
-import { unlessRefused } from "../search.ts";
+import { type Share, unlessRefused } from "../search.ts";
 
-export function* searchFitted(inquiry: Inquiry, question: Question): Generator<Progress, void> {
-  const { findings, given, budget, options } = inquiry;
-  const { fitted, isRecovery, testsBounds } = options;
-  const { rung, claims } = question;
+/** The search of the page. If its fault is longer than the given one, it may refute even what holds. */
+export function* searchFitted(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+  const { fitted } = inquiry.options;
   if (fitted === undefined) return;
-  const scenario = { ...fitted.scenario, requests: rung.scenario.requests };
-  const lacksAnswer = claims.some((claim) => !isAnswered(inquiry, claim, rung));
-  if (!lacksAnswer && (rung !== given || isPartOf(scenario, rung.scenario))) return;
+  const isHarder = !isPartOf(fitted.scenario, { ...rung.scenario, bounds: {} });
+  const isAsked = (claim: Claim): boolean =>
+    claims.includes(claim) || (isHarder && claim.kind !== "sometimes" && !inquiry.findings.hasRun(claim, rung));
+  const asked = inquiry.claims.filter(isAsked);
+  const addsRuns = asked.length > 0 && !isPartOf(fitted.scenario, rung.scenario);
+  if (addsRuns || lacksAnswer(inquiry, { rung, claims })) yield* search(inquiry, { rung, claims: asked }, fitted);
+}
 
+/** The same search with a request. The page has made none, so it may have no end, or break a declaration. */
+export function* extendFitted(inquiry: Inquiry, question: Question): Generator<Progress, void> {
+  const { fitted } = inquiry.options;
+  if (fitted !== undefined && question.rung !== inquiry.given && lacksAnswer(inquiry, question))
+    yield* unlessRefused(search(inquiry, question, fitted, { work: inquiry.budget.work }));
+}
+
+function* search(inquiry: Inquiry, question: Question, fitted: Fitted, limits: Share = {}): Generator<Progress, void> {
+  const { findings, given, options } = inquiry;
+  const { isRecovery, testsBounds } = options;
+  const { rung, claims } = question;
+  const scenario = { ...fitted.scenario, requests: rung.scenario.requests };
+  const needsBounds = lacksAnswer(inquiry, question) && isRecovery !== true;
   const hasAllRuns = isPartOf({ ...rung.scenario, bounds: {} }, { ...scenario, bounds: {} });
   const scope = !hasAllRuns ? "narrow" : testsBounds ? "untested" : "given";
   const counts = (one: Verdict): boolean => {
     if (!hasAllRuns) return isRefuted(one);
+    if (!claims.some(({ name }) => name === one.claim)) return false;
     // A report has one set of bounds. So all claims get these, or none.
-    if (one.verdict === "holds within bounds") return lacksAnswer && isRecovery !== true;
+    if (one.verdict === "holds within bounds") return needsBounds;
     return one.verdict !== "undecided" || options.effort === "page";
   };
-  let search: Exploration | null = null;
-  if (fitted.way !== undefined) {
-    // The page has made no request, so a search with one may have no end, or break a declaration.
-    const searching = inquiry.explore(question, fitted.way, {
-      scenario,
-      scope,
-      ...(rung !== given && { work: budget.work }),
-    });
-    const found = yield* rung === given ? searching : unlessRefused(searching);
-    search = found && { ...found, verdicts: found.verdicts.filter(counts) };
-  }
-  if (search !== null) findings.add({ rung, search, scope, isFitted: true });
+  const whole = fitted.way && (yield* inquiry.explore(question, fitted.way, { scenario, scope, ...limits }));
+  const found = whole && { ...whole, verdicts: whole.verdicts.filter(counts) };
+  if (found !== undefined) findings.add({ rung, search: found, scope, isFitted: true });
   if (rung === given && hasAllRuns) yield* liftBounds(inquiry, question, fitted);
 
   const isAtStake = ({ claim }: Verdict): boolean => {
     const answer = findings.findAnswer(claim, rung);
-    return answer?.search === search && answer.kind === "bounded" && answer.scope === "untested";
+    return answer !== undefined && answer.search === found && answer.kind === "bounded" && answer.scope === "untested";
   };
-  if (search?.verdicts.some(isAtStake) === true && (yield* hasRoom(inquiry, search)))
-    findings.add({ rung, search, scope: "default", isFitted: true });
+  if (found?.verdicts.some(isAtStake) === true && (yield* hasRoom(inquiry, found)))
+    findings.add({ rung, search: found, scope: "default", isFitted: true });
 }
 
 /** A graph says nothing if it does not say yes. But a decision needs a search, so one that ends at once follows. */
@@ -69,10 +77,12 @@ export function* searchFirstState(inquiry: Inquiry, question: Question): Generat
 }
 
 /** Bounds give no answer if they have failed their test, or if they leave no room for the witness of a claim. */
-function isAnswered({ findings }: Inquiry, { name }: Claim, rung: Question["rung"]): boolean {
-  const answer = findings.findAnswer(name, rung);
-  const lacksWitness = "witness" in (answer?.verdict.notTested ?? {});
-  return answer?.kind === "bounded" && answer.scope !== "untested" && !lacksWitness;
+function lacksAnswer({ findings }: Inquiry, { rung, claims }: Question): boolean {
+  return claims.some(({ name }) => {
+    const answer = findings.findAnswer(name, rung);
+    const isEarned = answer?.scope !== "untested" && !("witness" in (answer?.verdict.notTested ?? {}));
+    return answer?.kind !== "all" && !(answer?.kind === "bounded" && isEarned);
+  });
 }
 
 /** Decides some claims without any bounds. It only says yes. */
@@ -86,17 +96,17 @@ function* liftBounds(inquiry: Inquiry, { rung, claims }: Question, fitted: Fitte
     .map((claim) => copyWith(claim, { witness: undefined }));
   if (lift === undefined || asked.length === 0) return;
   const scenario: Scenario = { ...fitted.scenario, bounds: {} };
-  let search: Exploration | undefined;
+  let found: Exploration | undefined;
   if (lift.by === "graph") {
     const question = { model: lift.model ?? inquiry.model, scenario, claims: asked, options };
     yield* graphs.build(question, { states: mostGraphStates, work: Number.POSITIVE_INFINITY });
-    search = graphs.read(question)?.search;
+    found = graphs.read(question)?.search;
   } else {
     const way = { strategy: "diagrams", rounds: true, relativeEpochs: true, traces: false } as const;
-    search = yield* inquiry.explore({ rung, claims: asked }, way, { scenario });
+    found = yield* inquiry.explore({ rung, claims: asked }, way, { scenario });
   }
-  const verdicts = search?.verdicts.filter(({ verdict }) => verdict === "holds") ?? [];
-  if (verdicts.length > 0) findings.add({ rung, search: { ...search!, verdicts }, scope: "given", isFitted: true });
+  const verdicts = found?.verdicts.filter(({ verdict }) => verdict === "holds") ?? [];
+  if (verdicts.length > 0) findings.add({ rung, search: { ...found!, verdicts }, scope: "given", isFitted: true });
 }
 
 /** Whether the faults have their chance within the bounds of a search. Two leaders within them show that. */

@@ -22,7 +22,7 @@ export interface EarlyViolation {
   readonly broken: BrokenPromise;
 }
 
-/** Hunts first under a crash and a partition, which contain four other rows. */
+/** Searches first under a crash and a partition, which contain four other rows. */
 export async function findEarlyViolation(
   entries: readonly Entry[],
   { mostStates }: Question,
@@ -31,18 +31,18 @@ export async function findEarlyViolation(
 ): Promise<EarlyViolation | undefined> {
   const entry = entries.find(({ crisis }) => crisis === crashAndPartition.name);
   if (entry === undefined || entry.missingFault !== undefined) return undefined;
-  const search = huntEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
+  const search = searchEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
   const found = await watched(search, terminal, { what: `${entry.id}: `, patience: 0 });
   const broken = found && listBrokenPromises(entry, found)[0];
   return broken ? { entry, found, broken } : undefined;
 }
 
 /** Looks for a violation of the promises about states and steps. Yields progress. */
-function* huntEarly(entry: Entry, limits: Limits): Generator<Progress, Decision | null> {
+function* searchEarly(entry: Entry, limits: Limits): Generator<Progress, Decision | null> {
   const { own, scenario, parameters, given = [] } = entry;
   // After an error, another program answers no more, and all other rows would be lost.
   if (own === undefined || findForeign(own.protocol) !== undefined) return null;
-  const briefly = { effort: "hunt", endAtViolation: true, findsGrowth: false, findsDeadEnd: false } as const;
+  const briefly = { effort: "early", endAtViolation: true, findsGrowth: false, findsDeadEnd: false } as const;
   const options = { ...limits, ...briefly, parameters, triesRequests: !given.includes("requests") };
   try {
     const claims = listPromises(entry).filter((claim) => !isLiveness(claim));
