@@ -60,7 +60,7 @@ const slow = {
   "raft-log": { relativeEpochs: true, bounds: { inflight: 4, spread: 1, log: 0 } },
   synod: { relativeEpochs: true, bounds: { inflight: 4, spread: 3, depth: 12 } },
   paxos: { relativeEpochs: true, bounds: { inflight: 4, spread: 1, ballot: 3, depth: 18 } },
-  "omni-paxos": { relativeEpochs: true, bounds: { inflight: 2, spread: 2, depth: 14 } },
+  "omni-paxos": { relativeEpochs: true, bounds: { inflight: 2, spread: 2, depth: 15 } },
   viewstamped: { relativeEpochs: true, bounds: { inflight: 5, spread: 1, log: 1 } },
   // Rounds grow without end and are not epochs, so a run in which nobody leads for good never repeats itself.
   zookeeper: { bounds: { inflight: 6, round: 1, epoch: 1, depth: 10 } },

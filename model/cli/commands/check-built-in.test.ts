@@ -129,10 +129,14 @@ test("A row of the matrix gets the number of leaders of the page, with its bound
   const call = "matrix raft-production --crisis crash-and-return --safe".split(" ");
   const { status, out } = await recorded(call, { algorithms: registry });
   expect(out).toMatch(/^crash and return +fenced .* term ≤ 3, inflight ≤ 4$/m);
-  expect(status).toBe(0);
+  // The page has made no request, so its verdicts alone are no pass.
+  expect([status, out.replaceAll("\n", " ")]).toEqual([
+    3,
+    expect.stringContaining("Runs with requests are not decided"),
+  ]);
 });
 
-test("If the page has no answer, the other searches keep their whole effort", { tags: "long" }, async () => {
+test("The page and the command both find the loop of Omni-Paxos on a slow network", { tags: "long" }, async () => {
   const { status, text } = await report("omni-paxos --crisis slow-network --recovers");
   expect(status).toBe(1);
   expect(text).toContain("eventually one leader stays: violated");
