@@ -15,7 +15,7 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { countAssumedRestarts, mustReturn } from "../catalogue/recoveries.ts";
 import { answering, type DecideOptions, replaceResults } from "../checker/decide/index.ts";
-import type { Decision, Progress, Scenario, Verdict } from "../checker/index.ts";
+import type { Decision, Progress, Scenario } from "../checker/index.ts";
 
 /** The claims that assume a restart for which a scenario has no budget. */
 export function listLackingRestart(model: Model, scenario: Scenario): readonly Claim[] {
@@ -30,15 +30,17 @@ export function* decideWithStore(
   options: DecideOptions,
 ): Generator<Progress, Decision> {
   // Under a leader crash, recovery spares the store. Elsewhere it does not, so a violation stays in view, in brackets.
-  const prefersPromised = ({ verdict }: Verdict): boolean => crisis === leaderCrash.name || verdict !== "holds";
+  const prefersPromised = (isPass: boolean): boolean => crisis === leaderCrash.name || !isPass;
   if (!mustReturn({ model, scenario })) return yield* answering(model, scenario, { ...options, prefersPromised });
 
-  const first = yield* answering(model, scenario, options);
+  // The row assumes that the store returns, so all its runs are promised.
+  const whole = { ...options, prefersPromised: null };
+  const first = yield* answering(model, scenario, whole);
   const claims = listLackingRestart(model, scenario);
   if (claims.length === 0) return first;
   const restarts = countAssumedRestarts({ model, scenario });
   // The scenario of a page has no restart, so a run in which the process stays down would be fair there.
-  const { fitted: _, ...unfitted } = options;
+  const { fitted: _, ...unfitted } = whole;
   const second = yield* answering(changed(model, { claims }), { ...scenario, restarts }, unfitted);
   // These claims keep the premises of the row.
   const again = first.verdicts

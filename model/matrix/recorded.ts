@@ -85,7 +85,7 @@ export function decideFitted(
   options: DecideOptions = {},
 ): Generator<Progress, Decision> {
   const alone = { effort: "page", triesRequests: false, findsDeadEnd: false, findsGrowth: false } as const;
-  return answering(model, fitted.scenario, { ...alone, parameters, fitted, ...options });
+  return answering(model, fitted.scenario, { ...alone, prefersPromised: null, parameters, fitted, ...options });
 }
 
 /** A brief search ends as soon as it is known how many can lead, and merges states that differ only by names. */

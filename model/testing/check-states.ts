@@ -135,10 +135,7 @@ function describeRemedy(reason: Reason, model: Model, result: Decision): string 
  */
 function decideOrExplain(model: Model, scenario: Scenario, areNamed: boolean, options: DecideOptions): Decision {
   try {
-    if (areNamed || !model.claims.some((claim) => isPartlyPromised(claim, scenario, model)))
-      return decide(model, scenario, options);
-    // The first violation may break no promise, so the other claims still need their verdicts.
-    return decide(model, scenario, { ...options, endAtViolation: false, prefersPromised: () => true });
+    return decide(model, scenario, { ...options, prefersPromised: () => !areNamed });
   } catch (error) {
     throw error instanceof StepError ? explainException(error) : error;
   }

@@ -18,7 +18,7 @@ import { Inquiry } from "./inquiry.ts";
 import { addNotes, noteGrowth } from "./notes.ts";
 import { type DecideOptions, decideKeys } from "./options.ts";
 import { followPlan } from "./plan.ts";
-import { decidePromises } from "./store-promises.ts";
+import { decidePromises, isPartlyPromised } from "./store-promises.ts";
 import { addTrial } from "./trial.ts";
 
 export type { DecideOptions };
@@ -68,11 +68,14 @@ export function* answering<V extends Vocabulary>(
   const unknown = readInput(complete, scenario, options, "decide", decideKeys);
   checkScenario(complete, scenario);
   checkLimits(options);
-  const whole = yield* inquire(new Inquiry(complete, dropOptions(scenario), options));
+  // The first violation of such a claim may break no promise, and the other claims still need their verdicts.
+  const hasParts = complete.claims.some((claim) => isPartlyPromised(claim, scenario, complete, options.fairness));
+  const forWhole = hasParts ? { ...options, endAtViolation: false } : options;
+  const whole = yield* inquire(new Inquiry(complete, dropOptions(scenario), forWhole));
   // The files, the threads and the page belong to the whole scenario.
-  const { claims, checkpoints, resume, disk, crew, profile, fitted, onVerdicts, ...forParts } = options;
+  const { claims, checkpoints, resume, disk, crew, profile, fitted, onVerdicts, ...forParts } = forWhole;
   const decision = yield* decidePromises(complete, whole, options, (promised, part, fairness) =>
-    inquire(new Inquiry(promised, part, { ...forParts, fairness, symmetry: false, endAtViolation: false })),
+    inquire(new Inquiry(promised, part, { ...forParts, fairness, symmetry: false })),
   );
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
   return { ...decision, ...(unused.length > 0 && { unused }) };

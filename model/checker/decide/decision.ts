@@ -3,7 +3,7 @@ import { livenessKinds } from "../../../spec/claim.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
-import { type ClaimResult, copySearch, type Evidence, isElsewhere } from "./evidence.ts";
+import { type ClaimResult, copySearch, type Evidence, hasOtherBounds, isElsewhere } from "./evidence.ts";
 import type { FailoverCoverage } from "./failover.ts";
 import type { TickBudget } from "./open-fault.ts";
 
@@ -73,9 +73,9 @@ export interface Decision extends Exploration {
 /** A fair run that has not met a claim, as long as it was followed. */
 export type LongRun = NonNullable<Verdict["longWalk"]>;
 
-/** The first evidence of a kind that is from another scenario than that of the decision. */
-export function findElsewhere({ verdicts, scenario }: Decision, shows: Evidence["shows"]): Evidence | undefined {
-  return verdicts.find((one) => one.evidence.shows === shows && isElsewhere(one, scenario))?.evidence;
+/** The first evidence of a kind that has other bounds than the decision. */
+export function findWithOtherBounds({ verdicts, scenario }: Decision, shows: Evidence["shows"]): Evidence | undefined {
+  return verdicts.find((one) => one.evidence.shows === shows && hasOtherBounds(one, scenario))?.evidence;
 }
 
 /**
@@ -85,8 +85,12 @@ export function findElsewhere({ verdicts, scenario }: Decision, shows: Evidence[
 export function asWidest(decision: Decision): Decision {
   const { verdicts, stopped } = decision;
   const isDecided = verdicts.every(({ evidence: { shows } }) => shows === "run" || shows === "all");
-  const widest = findElsewhere(decision, "bounded") ?? (isDecided ? findElsewhere(decision, "all") : undefined);
-  return widest === undefined ? decision : { ...decision, ...copySearch(widest), stopped: stopped ?? widest.stopped };
+  const widest =
+    findWithOtherBounds(decision, "bounded") ?? (isDecided ? findWithOtherBounds(decision, "all") : undefined);
+  if (widest === undefined) return decision;
+  // The faults of a promised part are not those of the other claims.
+  const scenario = widest.isFitted ? widest.scenario : { ...decision.scenario, bounds: widest.scenario.bounds };
+  return { ...decision, ...copySearch(widest), scenario, stopped: stopped ?? widest.stopped };
 }
 
 /** A decision with the scenario and the counts of the search behind one claim, if that had another scenario. */

@@ -31,6 +31,8 @@ export type Evidence = Shown &
     readonly method: DecidedBy;
     /** Set if its bounds and reductions are those of a built-in algorithm's page. */
     readonly isFitted?: true;
+    /** Set if a promise was decided for a crash of the store and for one of its clients: the scenario of the other search. */
+    readonly otherPart?: Scenario;
   };
 
 /** A verdict with its evidence. */
@@ -104,6 +106,14 @@ export function copySearch(search: Search): Search {
 /** Whether the evidence for a verdict has another scenario than the given one. The bounds that the verdict names do not count. */
 export function isElsewhere({ evidence, bounds }: Pick<ClaimResult, "evidence" | "bounds">, given: Scenario): boolean {
   return canonical(evidence.scenario) !== canonical({ ...given, bounds: { ...given.bounds, ...bounds } });
+}
+
+/** The same for only its bounds. */
+export function hasOtherBounds(
+  { evidence, bounds }: Pick<ClaimResult, "evidence" | "bounds">,
+  given: Scenario,
+): boolean {
+  return canonical(evidence.scenario.bounds) !== canonical({ ...given.bounds, ...bounds });
 }
 
 /** Whether a result has a counterexample. An example of a `sometimes` is none. */

@@ -9,7 +9,7 @@ export {
   asFoundFor,
   asWidest,
   type Decision,
-  findElsewhere,
+  findWithOtherBounds,
   isAboutRuns,
   isAskedWithRequests,
   isOpenClaim,

@@ -12,7 +12,7 @@ import { findLack } from "../explore/tested.ts";
 import { findResembling, readKeys } from "../semantics/known-keys.ts";
 import { InputError, shown } from "../util/errors.ts";
 import type { Decision } from "./decision.ts";
-import { type ClaimResult, isElsewhere } from "./evidence.ts";
+import { type ClaimResult, hasOtherBounds } from "./evidence.ts";
 
 /** What a caller asks for. By default, each claim must hold under the faults for which it is made. */
 export interface Policy {
@@ -168,7 +168,7 @@ function listReasons(result: Result<Judged>, counted: readonly Judged[], isOneMi
   const bounded = holding.filter(({ verdict }) => verdict === "holds within bounds");
   // A verdict from another search, such as one with raised bounds, does not rest on the bounds of the scenario.
   const restsOnScenario = bounded.some(
-    ({ evidence, ...one }) => !(evidence && result.scenario && isElsewhere({ ...one, evidence }, result.scenario)),
+    ({ evidence, ...one }) => !(evidence && result.scenario && hasOtherBounds({ ...one, evidence }, result.scenario)),
   );
   const hasBounds = Object.keys(result.scenario?.bounds ?? {}).length > 0;
   const all: Readonly<Record<Reason, boolean>> = {

@@ -8,7 +8,7 @@ import { hazards } from "../semantics/scenario.ts";
 import type { Growth } from "../state-space/growth.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { findDeadEnd } from "./dead-end.ts";
-import { type Decision, findElsewhere, isAboutRuns, isRefutable } from "./decision.ts";
+import { type Decision, findWithOtherBounds, isAboutRuns, isRefutable } from "./decision.ts";
 import type { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
 import { findFault, hasRequests } from "./questions.ts";
@@ -63,7 +63,7 @@ export function* addNotes(inquiry: Inquiry, decision: Decision): Generator<Progr
 function* lacksFailover(inquiry: Inquiry, decision: Decision): Generator<Progress, boolean> {
   const { model, options, facts } = inquiry;
   const { scenario, verdicts, failover: chance } = decision;
-  const raised = findElsewhere(decision, "bounded");
+  const raised = findWithOtherBounds(decision, "bounded");
   const isUnearned = chance === "missing" || (decision.covered !== undefined && !verdicts.some(({ bounds }) => bounds));
   const isAtStake = verdicts.some((one) => restsOnBounds(one) || (one.verdict === "undecided" && isUnearned));
   if (Object.keys(scenario.bounds).length === 0 || !isAtStake || !mayTimeOut(model, decision)) return false;

@@ -92,12 +92,13 @@ export interface DecideOptions extends ExploreOptions {
    */
   readonly fitted?: Fitted | undefined;
   /**
-   * If set, a claim that is not promised once the store stops for good is decided again for the promised runs. That
-   * verdict takes the place of the first if it is a violation, or if this function says so.
+   * A claim that is not promised once the store stops for good is decided again for the promised runs. That verdict takes
+   * the place of the first if it is a violation, or if this function says so. By default it does unless it is a pass.
+   * With `null`, there is no second search.
    *
    * @internal
    */
-  readonly prefersPromised?: ((promised: Verdict) => boolean) | undefined;
+  readonly prefersPromised?: ((isPass: boolean) => boolean) | null | undefined;
   /**
    * Gets the verdicts so far, each time before progress is yielded. Later steps may change them.
    *

@@ -18,7 +18,7 @@ import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { type Decision, isOpenClaim, replaceResults } from "./decision.ts";
 import type { ClaimResult } from "./evidence.ts";
-import { isFinished } from "./judge.ts";
+import { isFinished, judge } from "./judge.ts";
 import type { DecideOptions } from "./options.ts";
 import { withOnly } from "./search.ts";
 
@@ -55,10 +55,10 @@ export function isPartlyPromised(
 export function* decidePromises(
   model: Model,
   whole: Decision,
-  { fairness = {}, prefersPromised }: DecideOptions,
+  { fairness = {}, prefersPromised = (isPass) => !isPass }: DecideOptions,
   decidePart: DecidePart,
 ): Generator<Progress, Decision> {
-  if (prefersPromised === undefined) return whole;
+  if (prefersPromised === null) return whole;
   const partly = model.claims.filter((claim) => isPartlyPromised(claim, whole.scenario, model, fairness));
   const marked = partly
     .flatMap(({ name }) => findResult(whole, name) ?? [])
@@ -71,10 +71,11 @@ export function* decidePromises(
   for (const [scenario, returning] of listParts(whole.scenario, model))
     parts.push(yield* decidePart(withOnly(model, open), scenario, { ...fairness, ...returning }));
   for (const { name } of open) {
-    const worst = parts.toSorted((a, b) => rate(findResult(b, name)!) - rate(findResult(a, name)!))[0]!;
-    const found = { ...findResult(worst, name)!, claimed: true };
-    const promised = parts.length === 1 ? found : dropTicks(found);
-    if (promised.verdict === "violated" || prefersPromised(promised)) decision = takeResult(decision, worst, promised);
+    const results = parts.map((part) => ({ ...part, verdicts: [{ ...findResult(part, name)!, claimed: true }] }));
+    const [worst, ...others] = results.toSorted((a, b) => rate(b) - rate(a));
+    const promised = others.reduce((one, { verdicts }) => joinParts(one, verdicts[0]!), worst!.verdicts[0]!);
+    const isPass = promised.verdict === "holds" && !isLacking(worst!);
+    if (promised.verdict === "violated" || prefersPromised(isPass)) decision = takeResult(decision, worst!, promised);
   }
   return parts.some(({ stopped }) => stopped === "interrupted") ? { ...decision, stopped: "interrupted" } : decision;
 }
@@ -105,27 +106,54 @@ function isSettled(one: Verdict, { store }: Store): boolean {
   return !processes.some(({ process, status }) => process === store && status === "down");
 }
 
-/** The worse a verdict, the higher its number. */
-function rate(one: Verdict): number {
-  if (one.verdict === "violated") return 4;
-  if (isOpenClaim(one)) return 3;
+/** Whether a part with one claim is no pass, although that claim is not violated. */
+function isLacking(part: Decision): boolean {
+  return judge(part).reasons?.some((reason) => reason !== "nothing tested") === true;
+}
+
+/** The worse a part with one claim, the higher its number. */
+function rate(part: Decision): number {
+  const one = part.verdicts[0]!;
+  if (one.verdict === "violated") return 5;
+  if (isOpenClaim(one)) return 4;
+  if (isLacking(part)) return 3;
   return one.verdict === "holds" ? Number(one.liveness?.almostSurely === true) : 2;
 }
 
-/** How soon a claim becomes true in one part says nothing about the other part. */
-function dropTicks(one: ClaimResult): ClaimResult {
-  if (one.liveness === undefined) return one;
-  return { ...one, liveness: { ...one.liveness, staysAfter: null } };
+/** The worse result for two parts. A yes reaches only as far as both do. */
+function joinParts(worse: ClaimResult, other: ClaimResult): ClaimResult {
+  if (!worse.verdict.startsWith("holds")) return worse;
+  const { liveness, withRequests: mine, evidence } = worse;
+  const { same = 0, withinBounds = 0 } = other.withRequests ?? {};
+  return {
+    ...worse,
+    // How soon a claim becomes true in one part says nothing about the other part.
+    ...(liveness && { liveness: { ...liveness, staysAfter: null } }),
+    ...(mine && {
+      withRequests: {
+        ...mine,
+        same: Math.min(mine.same, same),
+        withinBounds: Math.min(mine.withinBounds, withinBounds),
+      },
+    }),
+    evidence: { ...evidence, otherPart: other.evidence.scenario },
+  };
 }
 
 function findResult({ verdicts }: Decision, name: string): ClaimResult | undefined {
   return verdicts.find(({ claim }) => claim === name);
 }
 
-/** A decision with one result of a part. If the search of that part has not finished, neither has the decision. */
+/** A decision with one result of a part, and with all that keeps this part from a pass. */
 function takeResult(decision: Decision, part: Decision, taken: ClaimResult): Decision {
   const replaced = replaceResults(decision, [taken]);
-  if (["violated", "holds"].includes(taken.verdict) || isFinished(part) || !isFinished(decision)) return replaced;
-  const { stopped, covered, growth } = part;
-  return { ...replaced, stopped, ...(covered && { covered }), ...(growth && { growth }) };
+  if (["violated", "holds"].includes(taken.verdict)) return replaced;
+  const { stopped, covered, growth, boundWithoutRoom, boundsWithoutFailover } = part;
+  const isUnfinished = !isFinished(part) && isFinished(decision);
+  return {
+    ...replaced,
+    ...(boundWithoutRoom && { boundWithoutRoom }),
+    ...(boundsWithoutFailover && { boundsWithoutFailover }),
+    ...(isUnfinished && { stopped, ...(covered && { covered }), ...(growth && { growth }) }),
+  };
 }

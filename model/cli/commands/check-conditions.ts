@@ -1,7 +1,7 @@
 /** Says *not tested* where a page of invariants does: for a claim whose condition does not occur. */
 import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
-import { asWidest, findElsewhere } from "../../checker/decide/index.ts";
+import { asWidest, findWithOtherBounds } from "../../checker/decide/index.ts";
 import { unmetNeedOf } from "../../checker/explore/tested.ts";
 import { type ClaimResult, configurationsOf, type Decision, type Limits, type Verdict } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
@@ -31,7 +31,7 @@ function searchConditions(
   ticked: readonly Verdict[],
   limits: Pick<Limits, "signal">,
 ): ReadonlyMap<string, string> {
-  const whole = findElsewhere(decision, "all") ?? asWidest(decision);
+  const whole = findWithOtherBounds(decision, "all") ?? asWidest(decision);
   const { scenario, parameters, relativeEpochs } = whole;
   const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
   const claims = model.claims.filter(({ name }) => ticked.some(({ claim, liveness }) => claim === name && !liveness));

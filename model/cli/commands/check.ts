@@ -281,8 +281,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const chosen: ExploreOptions = {
     claims,
     toTheEnd: given["to-the-end"] || (given.vectors !== undefined && !given["end-at-violation"]),
-    // The first violation of such a claim may break no promise.
-    endAtViolation: given["end-at-violation"] && partly.length === 0,
+    endAtViolation: given["end-at-violation"],
     ...merging,
     reduction: given.reduction,
     profile: given.profile,

@@ -1,5 +1,5 @@
 /** The evidence from other scenarios than the given one, in words. */
-import { findElsewhere, isElsewhere, isRefuted } from "../../checker/decide/index.ts";
+import { findWithOtherBounds, isElsewhere, isRefuted } from "../../checker/decide/index.ts";
 import type { Decision, Evidence, Scenario } from "../../checker/index.ts";
 import { nameVerdict } from "../../output/text/claims.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
@@ -34,8 +34,8 @@ export function describeTests(decision: Decision, namesWhole: boolean): readonly
   const { verdicts, failover, stopped, scenario } = decision;
   const fitted = verdicts.filter(({ evidence }) => evidence.isFitted && evidence.shows !== "run");
   const usual = { ...decision, verdicts: verdicts.filter(({ evidence }) => !evidence.isFitted) };
-  const whole = namesWhole ? findElsewhere(usual, "all") : undefined;
-  const raised = findElsewhere(usual, "bounded");
+  const whole = namesWhole ? findWithOtherBounds(usual, "all") : undefined;
+  const raised = findWithOtherBounds(usual, "bounded");
   const hasSurvived = failover !== undefined && stopped === null && usual.verdicts.some(isWithinDefaultBounds);
   const other = verdicts.some((one) => isRefuted(one) && isElsewhere(one, scenario)) ? "other " : "";
   const names = listed(fitted.map((one) => `“${printable(nameVerdict(one))}”`));

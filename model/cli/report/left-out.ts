@@ -3,7 +3,7 @@
 import { livenessKinds } from "../../../spec/claim.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { findElsewhere, isAboutRuns, tickBudgets } from "../../checker/decide/index.ts";
+import { findWithOtherBounds, isAboutRuns, tickBudgets } from "../../checker/decide/index.ts";
 import type { ClaimResult, Decision, Scenario, Trace, Verdict } from "../../checker/index.ts";
 import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
@@ -34,7 +34,7 @@ export function describeNarrowBounds(decision: Decision): string | undefined {
   const { boundsWithoutFailover } = decision;
   if (boundsWithoutFailover === undefined) return describeMissingRoom(decision);
   const given = describeBounds(boundsWithoutFailover);
-  const explored = describeBounds((findElsewhere(decision, "bounded") ?? decision).scenario.bounds);
+  const explored = describeBounds((findWithOtherBounds(decision, "bounded") ?? decision).scenario.bounds);
   return `no leader was seen to be replaced within ${given}${explored === given ? "" : `, so this is for ${explored}`}`;
 }
 

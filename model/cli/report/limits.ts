@@ -1,5 +1,5 @@
 /** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
-import { findElsewhere, isAskedWithRequests } from "../../checker/decide/index.ts";
+import { findWithOtherBounds, isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision, Reason } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
@@ -51,7 +51,7 @@ function warnOfBounds(result: Decision, said: readonly Reason[]): readonly strin
   if (failover === "missing") return describeMissingChance(result);
   // The result names raised bounds.
   const lacksFailover =
-    findElsewhere(result, "bounded") === undefined &&
+    findWithOtherBounds(result, "bounded") === undefined &&
     result.boundsWithoutFailover !== undefined &&
     !said.includes("no failover");
   const room = said.includes("no room") ? undefined : describeMissingRoom(result);

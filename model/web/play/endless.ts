@@ -39,6 +39,7 @@ export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Genera
     generate: false,
     testsBounds: true,
     triesRequests: false,
+    prefersPromised: null,
     effort: "cell",
   });
   const report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, endless: [] };
