@@ -8,7 +8,7 @@ import { findLongestTimer } from "../checker/semantics/longest-timer.ts";
 /** Every crisis of the recorded matrix, and the one that only models with a store have. */
 export const allCrises: readonly Crisis[] = [...crises, storeCrash];
 
-/** A crisis that the recorded matrix lacks. The planner decides it, so it needs no pin. */
+/** A crisis that the recorded matrix lacks. The pipeline decides it, so it needs no pin. */
 export interface FurtherCrisis extends Crisis {
   /** What its hazards alone do not say. */
   readonly fields?: Partial<Scenario>;

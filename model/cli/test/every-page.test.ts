@@ -6,7 +6,7 @@ import { writeRecoveryOptions } from "../report/check-command.ts";
 import { cells, listFalsePasses, listWeakerAnswers, listWeakerRecoveries } from "./fixtures/pages.ts";
 import { interregnum } from "./fixtures/program.ts";
 
-/** In the first, only a request violates a claim. In the last two, the planner alone gives less than the page. */
+/** In the first, only a request violates a claim. In the last two, the other steps alone give less than the page. */
 const sample = [
   "viewstamped, amnesia",
   "bully, partition",

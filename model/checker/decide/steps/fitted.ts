@@ -94,7 +94,7 @@ function* liftBounds(inquiry: Inquiry, { rung, claims }: Question, fitted: Fitte
     .listOpen(rung, claims)
     .filter(({ name, kind }) => kind !== "sometimes" && lift?.claims.includes(name))
     .map((claim) => copyWith(claim, { witness: undefined }));
-  if (lift === undefined || asked.length === 0) return;
+  if (lift === undefined || asked.length === 0 || inquiry.hasFalseEpochs) return;
   const scenario: Scenario = { ...fitted.scenario, bounds: {} };
   let found: Exploration | undefined;
   if (lift.by === "graph") {
