@@ -15,7 +15,6 @@ export {
   isOpenClaim,
   isRefutable,
   type LongRun,
-  leaveUndecided,
   replaceResults,
 } from "./decision.ts";
 export { EpochGraphs } from "./epoch-graphs.ts";
