@@ -1,4 +1,5 @@
 /** The calls that a search has made, in the form in which the tracked copy repeats them. */
+import type { Event } from "../../spec/event.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
@@ -64,6 +65,42 @@ export function describeSetUp({ scenario, parameters, configurations }: Setting)
   };
 }
 
+/** The functions of a protocol that can get epochs: the places of their arguments beside the cluster, and of their result. */
+const signatures = {
+  init: { given: [roots.durable], result: roots.state },
+  step: { given: [roots.state, roots.event], result: roots.state },
+  durable: { given: [roots.state], result: roots.durable },
+  leadership: { given: [roots.state], result: roots.leadership },
+} as const;
+
+export type FunctionName = "init" | "step" | "durable" | "leadership";
+
+/** The place of a part of an answer. Only a step has more than one: its effects follow its state. */
+export function findPlaceOfPart(name: FunctionName, part: number): Place {
+  return part === 0 ? signatures[name].result : roots.effect;
+}
+
+/** A call of one of these. Its answer is a list of parts. */
+export function describeCall(
+  name: FunctionName,
+  cluster: unknown,
+  given: readonly unknown[],
+  answer: readonly unknown[],
+): Call {
+  return {
+    kind: name === "step" && (given[1] as Event).type === "start" ? "start" : name,
+    name: `the function ${name}`,
+    answer,
+    repeat({ protocol }, { enter, leave }) {
+      const setup = name === "durable" ? [] : [enter(cluster, roots.cluster)];
+      const entered = given.map((value, i) => enter(value, signatures[name].given[i]!));
+      const result: unknown = Reflect.apply(protocol[name], protocol, [...setup, ...entered]);
+      const parts = name === "step" ? [...(result as Iterable<unknown>)] : [result];
+      return parts.map((part, i) => leave(part, findPlaceOfPart(name, i)));
+    },
+  };
+}
+
 /** Reads the log of a state space, each call once. */
 export class NewCalls {
   readonly #cache: ProtocolCache<Vocabulary>;
@@ -89,72 +126,30 @@ export class NewCalls {
   /** The calls since the last time. */
   *listCalls(): Generator<Call, void> {
     const { boots, durables, leaderships, steps } = this.#cache.callLog;
+    const { locals, durables: disks } = this.#cache;
+    const cluster = this.#cache.cluster.bind(this.#cache);
     const done = this.#done;
     while (done.boots < boots.length) {
       const [configuration, position, disk, local] = boots[done.boots++]!;
       // Without a disk, `init` belongs to the set-up. The graph pins the epochs to which a process can go back in that way.
-      if (disk >= 0) yield this.#describeInit(this.#cache.cluster(configuration, position), disk, local);
+      if (disk >= 0)
+        yield describeCall("init", cluster(configuration, position), [disks.value(disk)], [locals.value(local)]);
     }
-    while (done.durables < durables.length) yield this.#describeDurable(durables[done.durables++]!);
-    while (done.leaderships < leaderships.length) yield this.#describeLeadership(leaderships[done.leaderships++]!);
-    while (done.steps < steps.length) yield this.#describeStep(steps[done.steps++]!);
-  }
-
-  #describeInit(cluster: unknown, disk: number, local: number): Call {
-    const { durables, locals } = this.#cache;
-    return {
-      kind: "init",
-      name: "the function init",
-      answer: locals.value(local),
-      repeat: ({ protocol }, { enter, leave }) =>
-        leave(
-          protocol.init(enter(cluster, roots.cluster) as never, enter(durables.value(disk), roots.durable)),
-          roots.state,
-        ),
-    };
-  }
-
-  #describeDurable([, , local, disk]: Log["durables"][number]): Call {
-    const { durables, locals } = this.#cache;
-    return {
-      kind: "durable",
-      name: "the function durable",
-      answer: durables.value(disk),
-      repeat: ({ protocol }, { enter, leave }) =>
-        leave(protocol.durable(enter(locals.value(local), roots.state)), roots.durable),
-    };
-  }
-
-  #describeLeadership([configuration, position, local, answer]: Log["leaderships"][number]): Call {
-    const cluster = this.#cache.cluster(configuration, position);
-    const state = this.#cache.locals.value(local);
-    return {
-      kind: "leadership",
-      name: "the function leadership",
-      answer,
-      repeat: ({ protocol }, { enter, leave }) =>
-        leave(protocol.leadership(enter(cluster, roots.cluster) as never, enter(state, roots.state)), roots.leadership),
-    };
-  }
-
-  #describeStep([configuration, position, local, numbered, result]: Log["steps"][number]): Call {
-    const cluster = this.#cache.cluster(configuration, position);
-    const state = this.#cache.locals.value(local);
-    const event = this.#cache.eventOf(configuration, numbered);
-    return {
-      kind: event.type === "start" ? "start" : "step",
-      name: "the function step",
-      answer: [this.#cache.locals.value(result.local), ...result.effects],
-      repeat({ protocol }, { enter, leave }) {
-        const [next, ...effects] = protocol.step(
-          enter(cluster, roots.cluster) as never,
-          enter(state, roots.state),
-          enter(event, roots.event) as never,
-        );
-        return [leave(next, roots.state), ...effects.map((effect) => leave(effect, roots.effect))];
-      },
-    };
+    while (done.durables < durables.length) {
+      const [configuration, position, local, disk] = durables[done.durables++]!;
+      yield describeCall("durable", cluster(configuration, position), [locals.value(local)], [disks.value(disk)]);
+    }
+    while (done.leaderships < leaderships.length) {
+      const [configuration, position, local, answer] = leaderships[done.leaderships++]!;
+      yield describeCall("leadership", cluster(configuration, position), [locals.value(local)], [answer]);
+    }
+    while (done.steps < steps.length) {
+      const [configuration, position, local, event, result] = steps[done.steps++]!;
+      const given = [locals.value(local), this.#cache.eventOf(configuration, event)];
+      yield describeCall("step", cluster(configuration, position), given, [
+        locals.value(result.local),
+        ...result.effects,
+      ]);
+    }
   }
 }
-
-type Log = ProtocolCache<Vocabulary>["callLog"];

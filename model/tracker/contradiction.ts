@@ -22,7 +22,7 @@ import { walkThroughElections } from "./walk.ts";
 export function examineDeclaration(copy: TrackedCopy, setting: Setting): Examination {
   const { model, scenario } = setting;
   const declared = model.epochs!;
-  // The tracker knows no periods.
+  // A declaration does not say which places have the period, and which count its rounds.
   if (declared.period !== undefined) return {};
   const space = walkThroughElections(setting);
   const calls = new NewCalls(space.protocol);
@@ -30,7 +30,7 @@ export function examineDeclaration(copy: TrackedCopy, setting: Setting): Examina
     const part = root.path as "state" | "message" | "durable";
     return listShifted(value, root, (one, by) => declared[part]?.(one, by, scenario.nodes));
   });
-  const epochs = new Set([roots.epoch, ...shifted]);
+  const epochs = new Map([roots.epoch, ...shifted].map((place) => [place, 1]));
   const { saturation } = declared;
   const tolerance = {
     // The usual tests notice if 0 is special, and libraries such as Immer test every value for truth.

@@ -4,20 +4,29 @@ import type { Rename } from "../../spec/symmetry.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
 import { farRaise } from "../checker/reduction/epochs/gaps.ts";
 import { shiftBy } from "../checker/state-space/epochs.ts";
-import type { Places } from "./guess.ts";
+import type { Epochs, Places } from "./guess.ts";
 import type { Place } from "./places.ts";
 import { type Maker, mapNumbers, mayBeEpoch } from "./values.ts";
 
 /** A value with each of its epochs replaced. */
-export function shiftEpochs(value: unknown, root: Place, epochs: ReadonlySet<Place>, shift: Shift): unknown {
-  return mapNumbers(value, root, (number, place) => (epochs.has(place) && mayBeEpoch(number) ? shift(number) : number));
+export function shiftEpochs(value: unknown, root: Place, epochs: Epochs, shift: PlacedShift): unknown {
+  return mapNumbers(value, root, (number, place) => shiftNumber(number, place, epochs, shift));
 }
+
+/** The same for one number. Its remainder stays. */
+export function shiftNumber(number: unknown, place: Place, epochs: Epochs, shift: PlacedShift): unknown {
+  const period = epochs.get(place);
+  if (period === undefined || !mayBeEpoch(number)) return number;
+  return period * shift(Math.floor(number / period), place) + (number % period);
+}
+
+type PlacedShift = (epoch: number, place: Place) => number;
 
 /** The places in a value whose numbers a declared function shifts. */
 export function listShifted(value: unknown, root: Place, shift: (value: unknown, by: Shift) => unknown): Place[] {
   const found: Place[] = [];
   mapNumbers(shift(value, shiftBy(farRaise)), root, (number, place) => {
-    if ((number as number) >= farRaise) found.push(place);
+    if (mayBeEpoch(number) && number >= farRaise) found.push(place);
   });
   return found;
 }

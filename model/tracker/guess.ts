@@ -10,6 +10,8 @@
  * - The epochs are all that is linked to the epoch of `leadership`, and all that is linked to a place that is seen to grow.
  * - The names are all else that is linked to `self`, a sender, a receiver or a leader.
  *
+ * A place of epochs has the period 1, until a call wishes for a longer one.
+ *
  * A counter with an end can seem to grow. If it meets an obstacle, it is *ruled out*, and stays a plain number. That is
  * always safe, but the graph has no end if the counter has none. So the tracker gives up if it gets far more numbers.
  *
@@ -19,7 +21,8 @@
  */
 import { mostListEntries } from "../checker/all-epochs/index.ts";
 import { type Place, type Role, roots } from "./places.ts";
-import { type Maker, mapNumbers, plainMaker } from "./values.ts";
+import type { Wish } from "./sealed.ts";
+import { type Maker, mapNumbers, mayBeEpoch, mostFirstEpoch, mostPeriod, plainMaker } from "./values.ts";
 
 /** A place with this many different numbers is seen to grow. No counter with fewer is worth a guess. */
 const manyNumbers = 12;
@@ -30,9 +33,17 @@ const tooMany = 24;
 /** A counter that is compared with a higher number, up to this one, may count to that number. */
 const highestEnd = 100;
 
+/** Each remainder of a period multiplies the states. */
+const mostRemainders = 16;
+
+/** The places that hold epochs, each with its period. */
+export type Epochs = ReadonlyMap<Place, number>;
+
 /** The places that hold epochs, and those that hold names. */
 export interface Places {
-  readonly epochs: ReadonlySet<Place>;
+  readonly epochs: Epochs;
+  /** Those of the epochs that belong with the epoch of `leadership`. The others count something else, such as entries. */
+  readonly terms: ReadonlySet<Place>;
   readonly names: ReadonlySet<Place>;
   /** The lists and sets whose numbers were seen out of order. The others are sorted again after a renaming. */
   readonly unsorted: ReadonlySet<Place>;
@@ -44,6 +55,9 @@ export class Guess {
   readonly #unsorted = new Set<Place>();
   readonly #longLists = new Set<Place>();
   readonly #declared = new Set<Place>();
+  readonly #periods = new Map<Place, number>();
+  /** The places that have had a number which is too high for a first epoch. */
+  readonly #tooHigh = new Map<Place, number>();
   /** The places that are ruled out, each with its obstacle in words, and with how many numbers it may have. */
   readonly #ruledOut = new Map<Place, { readonly obstacle: string; readonly most: number }>();
   /** `null` after a change. */
@@ -56,6 +70,7 @@ export class Guess {
     for (const [place, numbers] of known.#numbers) this.#numbers.set(place, new Set(numbers));
     for (const place of known.#unsorted) this.#unsorted.add(place);
     for (const place of known.#longLists) this.#longLists.add(place);
+    for (const [place, number] of known.#tooHigh) this.#tooHigh.set(place, number);
   }
 
   get places(): Places {
@@ -79,28 +94,47 @@ export class Guess {
   observe(value: unknown, root: Place): void {
     const note = (number: unknown, place: Place): unknown => {
       if ((this.#numbers.get(place)?.size ?? 0) <= 2 * highestEnd) this.#add(this.#numbers, place, number as number);
+      if (mayBeEpoch(number) && number > mostFirstEpoch) this.#tooHigh.set(place, number);
       return number;
     };
     mapNumbers(value, root, note, this.#observer);
   }
 
+  /** Gives a place a longer period. Returns false if that would leave too many remainders. */
+  grant({ place, factor, isDivisor }: Wish): boolean {
+    const period = factor * (this.#periods.get(place) ?? 1);
+    const numbers = [...(this.#numbers.get(place) ?? [])];
+    // In `round * 100 + id`, only a few of the remainders occur.
+    const isSparse =
+      numbers.some((number) => number >= period) &&
+      new Set(numbers.map((number) => number % period)).size <= mostRemainders / 2;
+    if (period > mostPeriod || (isDivisor && period > mostRemainders && !isSparse)) return false;
+    this.#periods.set(place, period);
+    this.#places = null;
+    return true;
+  }
+
   /**
    * Keeps a place plain, with all that is linked to it. Returns false if they are certain to be epochs.
    *
-   * @param special - the highest number with which the call has compared a counter
+   * @param end - the highest number with which the call has compared a counter, or by which it has divided it
    */
-  ruleOut(place: Place, obstacle: string, special = -1): boolean {
+  ruleOut(place: Place, obstacle: string, end = -1): boolean {
     const linked = this.#listLinked([place], ["data"]);
     if (linked.has(roots.epoch) || [...linked].some((one) => this.#declared.has(one))) return false;
+    // A countdown begins with its highest number.
+    const ends = [end, ...(this.#numbers.get(place) ?? [])].filter((number) => number <= highestEnd);
     // It counts from 0, and may be raised once more before it is compared.
-    const most = special > highestEnd ? tooMany : Math.max(tooMany, special + 3);
+    const most = Math.max(tooMany, Math.max(-1, ...ends) + 3);
     for (const one of linked) this.#ruledOut.set(one, { obstacle, most });
     this.#places = null;
     return true;
   }
 
-  /** Why the values of the protocol seem to have no end even with merged gaps; `null` if nothing says so. */
-  findEndless(): string | null {
+  /** Why the values of the protocol do not suit a search for all terms, mostly since they have no end; `null` if they do. */
+  findProblem(): string | null {
+    for (const [place, number] of this.#tooHigh)
+      if (this.places.epochs.has(place)) return `“${place.field}” has the term ${number}, which is too high to follow`;
     for (const [place, { obstacle, most }] of this.#ruledOut) {
       const isCertain = this.places.epochs.has(place);
       if (isCertain) return obstacle;
@@ -121,7 +155,8 @@ export class Guess {
       growing.map(([place]) => place),
       ["data"],
     );
-    return { epochs: new Set([...certain, ...further]), names, unsorted: new Set(this.#unsorted) };
+    const epochs = new Map([...certain, ...further].map((place) => [place, this.#periods.get(place) ?? 1]));
+    return { epochs, terms: this.#listLinked([roots.epoch], ["data"]), names, unsorted: new Set(this.#unsorted) };
   }
 
   /** Some places, and all that are linked to them through places with these roles. */

@@ -7,12 +7,14 @@
  *
  * | file | job |
  * |---|---|
- * | `sealed.ts`, `operators.ts` | sealed numbers, and what a comparison or a sum needs |
+ * | `sealed.ts`, `texts.ts` | sealed numbers, and texts that contain them |
+ * | `operators.ts`, `periods.ts`, `results.ts` | what a comparison, a sum or a result needs |
  * | `needs.ts` | from all calls, the width of gaps and the pinned epochs |
  * | `places.ts`, `values.ts`, `guess.ts`, `walk.ts` | which fields hold epochs, and which hold names of processes |
  * | `declarations.ts` | from these, the functions `epochs` and `symmetry` |
  * | `calls.ts`, `claim-calls.ts` | the calls of a search |
- * | `tracking.ts` | checks them, and lets the search begin again |
+ * | `learner.ts`, `tracking.ts` | check them, and let the search begin again |
+ * | `one-term/` | the search for one term, which rests on the same checks |
  * | `contradiction.ts` | what is left to do for a model that declares its epochs |
  * | `copy/` | the tracked copy: its script, its realm, and the lines of its obstacles |
  *
@@ -24,21 +26,28 @@
  * `message.term === 57`, the copy would see that in the very first call, although no term of the search is near 57.
  */
 import { relative } from "node:path";
+import type { Claim } from "../../spec/claim.ts";
 import type { Model } from "../../spec/model.ts";
 import {
   type Examination,
+  type OneTermAnswer,
   type Setting,
   type Tracker,
   type Tracking,
+  withOneTerm,
   withTracker,
 } from "../checker/all-epochs/index.ts";
+import { calmScenario } from "../checker/semantics/scenario.ts";
+import type { Progress } from "../checker/state-space/limits.ts";
 import { canonical } from "../checker/util/canonical-json.ts";
 import { describeSetUp, NewCalls } from "./calls.ts";
 import { examineDeclaration } from "./contradiction.ts";
 import { type Bundle, bundleModule, type Module } from "./copy/bundle.ts";
 import { LoadObstacle, TrackedCopy } from "./copy/tracked-copy.ts";
 import { Guess } from "./guess.ts";
-import { FollowedSearch, giveUp } from "./tracking.ts";
+import { giveUp } from "./learner.ts";
+import { OneTerm, suitsOneTerm } from "./one-term/index.ts";
+import { FollowedSearch } from "./tracking.ts";
 import { walkThroughElections } from "./walk.ts";
 
 /**
@@ -47,7 +56,8 @@ import { walkThroughElections } from "./walk.ts";
  * @param isImported - whether a source of the copy is also one of the model, with the same content
  */
 export async function trackModel(model: Model, module: Module, isImported: (file: string) => boolean): Promise<Model> {
-  return withTracker(model, new ModuleTracker(model, await readModule(module, isImported)));
+  const tracker = new ModuleTracker(model, await readModule(module, isImported));
+  return withOneTerm(withTracker(model, tracker), tracker.watchOneTerm.bind(tracker));
 }
 
 /** The bundle, or why there is none. */
@@ -71,6 +81,7 @@ class ModuleTracker implements Tracker {
   #copy: TrackedCopy | LoadObstacle | undefined;
   readonly #guesses = new Map<string, Guess>();
   readonly #examinations = new Map<string, Examination>();
+  readonly #oneTerms = new Map<string, OneTerm | OneTermAnswer>();
 
   constructor(model: Model, bundle: Bundle | LoadObstacle) {
     this.#model = model;
@@ -80,9 +91,8 @@ class ModuleTracker implements Tracker {
   begin(setting: Setting, isGrowing: boolean): Tracking | null {
     const copy = this.#setUp(setting);
     if (typeof copy === "string") throw giveUp(copy);
-    const guess = new Guess(remember(this.#guesses, setting, () => guessByWalk(copy, setting)));
-    // The epoch of `leadership` is always among them.
-    return isGrowing || guess.places.epochs.size > 1 ? new FollowedSearch(copy, guess, setting) : null;
+    const guess = this.#guess(copy, setting);
+    return isGrowing || hasEpochs(guess) ? new FollowedSearch(copy, guess, setting) : null;
   }
 
   examine(setting: Setting): Examination {
@@ -90,6 +100,28 @@ class ModuleTracker implements Tracker {
       const copy = this.#setUp(setting);
       return typeof copy === "string" ? { unfollowed: copy } : examineDeclaration(copy, setting);
     });
+  }
+
+  *watchOneTerm(given: Setting, claim: Claim, mostWork: number): Generator<Progress, OneTermAnswer> {
+    const { protocol, requests, initialStates } = given.model;
+    const own = this.#model;
+    // The tracked copy knows only the code of the file.
+    const isOwn = protocol === own.protocol && requests === own.requests && initialStates === own.initialStates;
+    if (!isOwn || !suitsOneTerm(claim)) return null;
+    const setting = { ...given, scenario: { ...calmScenario, nodes: given.scenario.nodes, crashes: 1, restarts: 1 } };
+    const search = remember(this.#oneTerms, setting, () => this.#beginOneTerm(setting));
+    return search instanceof OneTerm ? yield* search.decide(claim, mostWork) : search;
+  }
+
+  #beginOneTerm(setting: Setting): OneTerm | OneTermAnswer {
+    const copy = this.#setUp(setting);
+    if (typeof copy === "string") return { obstacle: copy };
+    const guess = this.#guess(copy, setting);
+    return hasEpochs(guess) ? new OneTerm(copy, guess, setting) : null;
+  }
+
+  #guess(copy: TrackedCopy, setting: Setting): Guess {
+    return new Guess(remember(this.#guesses, setting, () => guessByWalk(copy, setting)));
   }
 
   /** The copy, ready for the steps of a setting; or why there is none. */
@@ -107,6 +139,11 @@ class ModuleTracker implements Tracker {
     }
     return this.#copy;
   }
+}
+
+/** The epoch of `leadership` is always among the places. */
+function hasEpochs({ places }: Guess): boolean {
+  return places.epochs.size > 1;
 }
 
 function guessByWalk(copy: TrackedCopy, setting: Setting): Guess {

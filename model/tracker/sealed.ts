@@ -4,27 +4,40 @@
  * The tracked copy gets a *sealed number* in place of each epoch. That is an object which shows nothing of its value. The
  * copy's operators come here, so every use of an epoch is either understood and noted in {@link Uses}, or is an *obstacle*.
  *
- * A sealed number is one of two things, plus a known constant, its *offset*:
+ * A sealed number is one of two things, times a known *period* and plus a known *offset*:
  *
  * - an epoch of the call's input, as in `state.term + 1`;
  * - the difference of two such epochs, as in the comparison function `(a, b) => a - b`.
+ *
+ * The period is 1, unless the code packs a process into its epochs. In a place with the period 3, the ballot 14 is the
+ * epoch 4 with the offset 2. So the searches abstract only from the 4, and the remainder stays an ordinary number.
+ *
+ * A text that contains a sealed number is sealed, too: see `texts.ts`.
  *
  * **Invariant.** A call without an obstacle takes the same path with any other epochs, under two conditions. The epochs up
  * to `special` stay as they are. And the difference of any two, the special ones included, stays the same, or it is above
  * `reach` before and after.
  *
  * **Example.** `message.term > state.term + 1` compares offsets of 0 and 1. Its answer can change between the differences 1
- * and 2, but no further, so `reach` is 1. `term === 0` makes 0 special. `term % 3` is an obstacle.
+ * and 2, but no further, so `reach` is 1. `term === 0` makes 0 special. `term % 3` needs the period 3.
  *
  * The call goes on after an obstacle, with the plain number. An exception would be of no use: the protocol may catch it.
  */
 import type { Place } from "./places.ts";
 
-/** What a sealed number stands for. */
-export interface Form {
-  readonly value: number;
+/** The number `period * (plus - minus) + offset`. The epochs of the input count from 1, and 0 stands for none. */
+export interface Sum {
+  readonly period: number;
+  readonly plus: number;
+  readonly minus: number;
+  /** Only a division makes it a fraction. */
   readonly offset: number;
-  readonly isDifference: boolean;
+}
+
+/** What a sealed number stands for. */
+export interface Form extends Sum {
+  /** A sealed text has a string here, and its sum means nothing. */
+  readonly value: number | string;
   /** Where its epoch was in the input. */
   readonly place: Place;
   /** The uses of the call that has made it. */
@@ -40,6 +53,24 @@ export interface Obstacle {
   /** Where the epoch came from, if one is involved. */
   readonly place?: Place | undefined;
   readonly stack?: string | undefined;
+  /** Set if the use could be followed with a longer period. */
+  readonly wish?: Wish | undefined;
+}
+
+/** The period of a place should be multiplied by a factor. */
+export interface Wish {
+  readonly place: Place;
+  readonly factor: number;
+  /** Whether the code divides by it. Otherwise the place meets one with a longer period. */
+  readonly isDivisor: boolean;
+}
+
+/** What a comparison has found out about the epochs of the input: whether `plus - minus <= most`. See {@link Sum}. */
+export interface Test {
+  readonly plus: number;
+  readonly minus: number;
+  readonly most: number;
+  readonly isTrue: boolean;
 }
 
 /** The problems of obstacles that involve an epoch. */
@@ -67,6 +98,12 @@ export class Uses {
   reach = 0;
   /** The greatest offset of an epoch in the result. */
   raise = 0;
+  /** The epochs of the input, in the order in which they were sealed. */
+  readonly epochs: number[] = [];
+  /** In their order. Any epochs that pass the same tests take the same path. */
+  readonly tests: Test[] = [];
+  /** Whether the user's code has asked if two objects of its input are one. The copy has made each anew. */
+  hasComparedObjects = false;
   /** The first one. */
   obstacle: Obstacle | null = null;
   /** The pairs of places whose numbers were compared, or copied from one to the other. */
@@ -90,9 +127,16 @@ export class Uses {
     if (difference > this.#tolerance.reach) this.noteObstacle(problems.distance, place);
   }
 
-  noteObstacle(problem: string, place?: Place): void {
+  /** Notes whether `plus - minus <= most` for the epochs of this call, and returns that. */
+  noteTest({ plus, minus }: Sum, most: number): boolean {
+    const isTrue = (this.epochs[plus - 1] ?? 0) - (this.epochs[minus - 1] ?? 0) <= most;
+    if (plus !== minus) this.tests.push({ plus, minus, most, isTrue });
+    return isTrue;
+  }
+
+  noteObstacle(problem: string, place?: Place, { stack, wish }: Pick<Obstacle, "stack" | "wish"> = {}): void {
     if (this.#tolerance.problems?.includes(problem) === false) return;
-    this.obstacle ??= { problem, place, stack: this.takeStack() };
+    this.obstacle ??= { problem, place, stack: stack ?? this.takeStack(), wish };
   }
 
   takeStack(): string | undefined {
@@ -127,33 +171,46 @@ export function noteObstacle(problem: string, place?: Place): void {
   running.noteObstacle(problem, place);
 }
 
-/** An epoch of the input of the call that is running. */
-export function seal(value: number, place: Place): object {
-  return create({ value, offset: 0, isDifference: false, place, call: running });
+/** A number of the input of the call that is running, from a place of epochs with this period. */
+export function seal(value: number, place: Place, period = 1): object {
+  const plus = running.epochs.push(Math.floor(value / period));
+  return create({ value, period, plus, minus: 0, offset: value % period, place, call: running });
 }
 
+/** Whether a value is a sealed number or a sealed text. */
 export function isSealed(any: unknown): boolean {
   return typeof any === "object" && forms.has(any as object);
 }
 
-/** What a value stands for; `undefined` unless it is sealed. */
+/** What a value stands for; `undefined` unless it is sealed. For a text, this is an obstacle. */
 export function formOf(any: unknown): Form | undefined {
+  const form = peek(any);
+  if (typeof form?.value === "string") running.noteObstacle(problems.conversion, form.place, { stack: form.stack });
+  return form;
+}
+
+/** The same without that obstacle, for a use that does not read the text. */
+export function peek(any: unknown): Form | undefined {
   const form = typeof any === "object" ? forms.get(any as object) : undefined;
   if (form !== undefined && form.call !== running) noteObstacle(problems.kept, form.place);
   return form;
+}
+
+export function isSealedText(any: unknown): boolean {
+  return typeof any === "object" && typeof forms.get(any as object)?.value === "string";
 }
 
 /** A value as a plain one, for a use that is not followed. */
 export function unseal(any: unknown, problem: string = problems.size): unknown {
   const form = formOf(any);
   if (form === undefined) return any;
-  noteObstacle(form.isDifference ? problems.distance : problem, form.place);
+  noteObstacle(form.minus > 0 ? problems.distance : problem, form.place);
   return form.value;
 }
 
 /** The result of an operation on a sealed number. */
-export function derive(from: Form, changes: Pick<Form, "value" | "offset" | "isDifference">): object {
-  return create({ ...changes, place: from.place, call: running, stack: running.takeStack() });
+export function derive(from: Form, value: number | string, { period, plus, minus, offset }: Sum = from): object {
+  return create({ value, period, plus, minus, offset, place: from.place, call: running, stack: running.takeStack() });
 }
 
 /** The uses of the call that is running. */
@@ -174,14 +231,26 @@ function refuseAsObject(): never {
   throw new TypeError("a term is used as an object");
 }
 
-/** JavaScript asks an object for one of its methods before it converts it. So every conversion ends in `get`. */
+/** The methods that only make a text of a number, or another text of a text. */
+const writingMethods: readonly unknown[] = ["toString", "toFixed", "padStart", "padEnd", "toLowerCase", "toUpperCase"];
+
+/** JavaScript asks an object for `Symbol.toPrimitive` before it converts it. So every conversion ends in `get`. */
 const traps: ProxyHandler<object> = {
   get(_target, key, sealed) {
+    const form = peek(sealed);
+    // An object that inherits from a sealed number is none itself.
+    if (form === undefined) return refuseAsObject();
+    const isText = typeof form.value === "string";
     // Libraries such as Immer ask any value for their marks, and then ask its class. No number has them, and nor has its class.
-    if (key === "constructor") return classOfNumbers;
-    if (!(key in Number.prototype) && key !== Symbol.toStringTag) return undefined;
+    if (key === "constructor" && !isText) return classOfNumbers;
+    const isIndex = isText && typeof key === "string" && /^\d+$/.test(key);
+    const isConversion = key === Symbol.toPrimitive || key === Symbol.toStringTag;
+    if (!(key in Object(form.value)) && !isIndex && !isConversion) return undefined;
+    const part: unknown = Reflect.get(Object(form.value) as object, key);
+    if (writingMethods.includes(key))
+      return (...given: unknown[]) => derive(form, Reflect.apply(part as () => string, form.value, given));
     const value = unseal(sealed, problems.conversion);
-    const part: unknown = Reflect.get(Number.prototype, key);
+    if (key === Symbol.toPrimitive) return () => value;
     return typeof part === "function" ? part.bind(value) : part;
   },
   // For `instanceof`, which is false of every number.

@@ -2,13 +2,8 @@
  * Follows the calls of the search in all epochs, and tells it when to begin again.
  *
  * A search rests on a *settlement*: the places of epochs, the width of gaps and the pinned epochs. Each call that the search
- * makes is checked in the tracked copy. There are three outcomes:
- *
- * 1. The call needs nothing new. That is by far the most common one.
- * 2. It needs more than was known. The call is then traced, since a number that was taken as plain may be an epoch. If the
- *    places change, all needs are forgotten, because they may have come from the wrong places. Otherwise the needs grow. If
- *    that changes the settlement, the search begins again.
- * 3. It has an obstacle that no better guess removes. The tracker gives up on the claim, or on the protocol.
+ * makes goes to `learner.ts`. If that learns more than the settlement has, the search begins again. If it meets an obstacle,
+ * the tracker gives up on the claim, or on the protocol.
  *
  * **Invariant.** If {@link FollowedSearch.finish} returns, every call of the watched spaces has been checked with the places of
  * the settlement, and the settlement covers what all of them need together. Nothing that the guess says is trusted.
@@ -20,6 +15,7 @@
 import type { Claim } from "../../spec/claim.ts";
 import type { Shift } from "../../spec/epochs.ts";
 import type { Model } from "../../spec/model.ts";
+import { copyWith } from "../../spec/plain-state.ts";
 import type { Rename } from "../../spec/symmetry.ts";
 import type { ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
 import type { Setting, Tracking } from "../checker/all-epochs/index.ts";
@@ -31,15 +27,12 @@ import { ClaimRefusal, InputError, shown } from "../checker/util/errors.ts";
 import { type Call, NewCalls } from "./calls.ts";
 import { describePredicateCall, findHistoryRoot, NewHistoryCalls } from "./claim-calls.ts";
 import type { TrackedCopy } from "./copy/tracked-copy.ts";
-import { listShifted, renameProcesses, shiftEpochs } from "./declarations.ts";
+import { listShifted, renameProcesses, shiftEpochs, shiftNumber } from "./declarations.ts";
 import type { Guess, Places } from "./guess.ts";
-import { Needs } from "./needs.ts";
+import { giveUp, Learner, learned, mostBeginnings } from "./learner.ts";
 import { type Place, roots } from "./places.ts";
 
 type History = NonNullable<Claim["history"]>;
-
-/** A search that begins again more often than this has places without end. */
-const mostBeginnings = 100;
 
 /** After a failed test of the guessed symmetry, this many of the latest calls are traced. */
 const mostTracedForNames = 2_000;
@@ -57,9 +50,8 @@ export class FollowedSearch implements Tracking {
   readonly #guess: Guess;
   readonly #processes: readonly ProcessId[];
   readonly #derived = new Map<object, History>();
-  #needs = new Needs();
-  /** The places for which the needs were found. */
-  #epochs: ReadonlySet<Place>;
+  readonly #periodic = new Map<object, History>();
+  readonly #learner: Learner;
   #settled: { readonly places: Places; readonly widest: number; readonly pinned: number };
   #watched: Watched[] = [];
   #beginnings = 0;
@@ -68,7 +60,7 @@ export class FollowedSearch implements Tracking {
     this.#copy = copy;
     this.#guess = guess;
     this.#processes = configurations[0]!.processes;
-    this.#epochs = guess.places.epochs;
+    this.#learner = new Learner(copy, guess);
     this.#settled = { places: guess.places, widest: 2, pinned: -1 };
     const { state, message, durable, request } = roots;
     const epochs = { state: this.#shift(state), message: this.#shift(message), durable: this.#shift(durable) };
@@ -82,14 +74,14 @@ export class FollowedSearch implements Tracking {
   }
 
   get fields(): readonly string[] {
-    const ofStates = [...this.#epochs].filter(({ root }) => root === roots.state);
-    return [...new Set(ofStates.map(({ field }) => field))].sort();
+    return this.#learner.fields;
   }
 
   /** Only its author knows that a history variable may forget old epochs. Any other keeps all, which needs the epoch 0 pinned. */
   adapt(claim: Claim): Claim {
     const { history } = claim;
-    if (history === undefined || (claim.mayForget === true && history.shift !== undefined)) return claim;
+    if (history === undefined) return claim;
+    if (claim.mayForget === true && history.shift !== undefined) return { ...claim, history: this.#addPeriod(history) };
     const { name, words, initial, next } = history;
     const root = findHistoryRoot(history);
     const rename = history.rename?.bind(history) ?? this.#rename(root);
@@ -98,12 +90,21 @@ export class FollowedSearch implements Tracking {
     return { ...claim, mayForget: false, history: this.#derived.get(history)! };
   }
 
+  /** Its `shift` is written for the epochs of leaderships, which may have a period. */
+  #addPeriod(history: History): History {
+    const shift = (value: unknown, by: Shift): unknown =>
+      history.shift!(value, (epoch) => shiftNumber(epoch, roots.epoch, this.#settled.places.epochs, by) as number);
+    if (!this.#periodic.has(history)) this.#periodic.set(history, copyWith(history, { shift }));
+    return this.#periodic.get(history)!;
+  }
+
   settle(claims: readonly Claim[]): ReturnType<Tracking["settle"]> {
     if (++this.#beginnings > mostBeginnings) throw giveUp("the terms stand in ever new places");
-    const { widest, pinned } = this.#needs;
-    this.#settled = { places: { ...this.#guess.places, epochs: this.#epochs }, widest, pinned };
+    const { widest, pinned } = this.#learner.needs;
+    const { epochs } = this.#learner;
+    this.#settled = { places: { ...this.#guess.places, epochs }, widest, pinned };
     this.#watched = [];
-    const withEpochs = new Set([...this.#epochs].map(({ root }) => root));
+    const withEpochs = new Set([...epochs.keys()].map(({ root }) => root));
     const keepsEpochs = ({ history, mayForget }: Claim): boolean =>
       history !== undefined && mayForget === false && withEpochs.has(findHistoryRoot(history));
     return { widest, pinned: Math.max(pinned, claims.some(keepsEpochs) ? 0 : -1) };
@@ -132,8 +133,7 @@ export class FollowedSearch implements Tracking {
 
   finish(): void {
     this.follow();
-    const variable = this.#copy.findChangedVariable();
-    if (variable !== undefined) throw giveUp(`the variable \`${variable}\` is no part of a state, but calls change it`);
+    this.#learner.checkVariables();
   }
 
   reconsider(error: InputError): InputError {
@@ -151,14 +151,14 @@ export class FollowedSearch implements Tracking {
   #followProtocol(): void {
     for (const { calls } of this.#watched) {
       for (const [value, root] of calls.listValues()) this.#guess.observe(value, root);
-      this.#adoptPlaces();
+      this.#learner.adoptPlaces();
       for (const call of calls.listCalls()) {
         const obstacle = this.#check(call);
         if (obstacle !== null) throw giveUp(obstacle);
       }
     }
-    const endless = this.#guess.findEndless();
-    if (endless !== null) throw giveUp(endless);
+    const problem = this.#guess.findProblem();
+    if (problem !== null) throw giveUp(problem);
   }
 
   #followHistories(histories: NewHistoryCalls): void {
@@ -173,46 +173,27 @@ export class FollowedSearch implements Tracking {
       if (claim.mayForget !== true) continue;
       // The graph uses the author's function, so it must shift exactly the numbers that were sealed.
       this.#guess.declare(listShifted(value, root, (one, by) => history.shift!(one, by)));
-      this.#adoptPlaces();
+      this.#learner.adoptPlaces();
       const far = shiftBy(farRaise);
-      if (canonical(history.shift!(value, far)) === canonical(shiftEpochs(value, root, this.#epochs, far))) continue;
+      if (canonical(history.shift!(value, far)) === canonical(shiftEpochs(value, root, this.#learner.epochs, far)))
+        continue;
       this.#refuse("tracker-history", claim, `shift of the history variable ${shown(history.name)} misses a term`);
     }
-    this.#adoptPlaces();
+    this.#learner.adoptPlaces();
   }
 
-  /** Checks a call, and learns from it. Returns its obstacle in words, or `null`. */
+  /** Returns the obstacle of a call in words, or `null`. */
   #check(call: Call): string | null {
-    const uses = this.#copy.check(call, this.#epochs);
-    if (uses.obstacle === null && this.#needs.covers(call.kind, uses)) return null;
-    this.#guess.link(this.#copy.trace(call));
-    if (this.#adoptPlaces()) return this.#check(call);
-    if (uses.obstacle === null) {
-      this.#needs.add(call.kind, uses);
-      return null;
-    }
-    const { place } = uses.obstacle;
-    const obstacle = this.#copy.describe(call, this.#epochs, uses);
-    // One claim must not take the epochs from all others.
-    const isRuledOut =
-      call.kind !== "claim" && place !== undefined && this.#guess.ruleOut(place, obstacle, uses.special);
-    return isRuledOut && this.#adoptPlaces() ? this.#check(call) : obstacle;
-  }
-
-  /** Takes the guessed places of epochs. Returns whether they are new. */
-  #adoptPlaces(): boolean {
-    const { epochs } = this.#guess.places;
-    if (areEqual(epochs, this.#epochs)) return false;
-    this.#epochs = epochs;
-    this.#needs = new Needs();
-    return true;
+    const found = this.#learner.check(call);
+    return typeof found === "string" ? found : null;
   }
 
   /** @throws InputError if the search has rested on other places, or on narrower gaps, than are now known */
   #confirmSettlement(): void {
     const { places, widest, pinned } = this.#settled;
-    const isCovered = this.#needs.widest <= widest && this.#needs.pinned <= pinned;
-    if (places.epochs !== this.#epochs || !isCovered) throw learned();
+    const { needs, epochs } = this.#learner;
+    const isCovered = needs.widest <= widest && needs.pinned <= pinned;
+    if (places.epochs !== epochs || !isCovered) throw learned();
   }
 
   /** A claim is only refused in a search that is right about the protocol. */
@@ -232,7 +213,8 @@ export class FollowedSearch implements Tracking {
     }
     const { names, unsorted } = this.#guess.places;
     const { places } = this.#settled;
-    if (this.#adoptPlaces() || !areEqual(names, places.names) || !areEqual(unsorted, places.unsorted)) throw learned();
+    if (this.#learner.adoptPlaces() || !areEqual(names, places.names) || !areEqual(unsorted, places.unsorted))
+      throw learned();
   }
 
   #shift(root: Place): (value: unknown, shift: Shift) => unknown {
@@ -242,15 +224,6 @@ export class FollowedSearch implements Tracking {
   #rename(root: Place): (value: unknown, rename: Rename) => unknown {
     return (value, rename) => renameProcesses(value, root, this.#settled.places, this.#processes, rename);
   }
-}
-
-/** @param obstacle - a clause */
-export function giveUp(obstacle: string): InputError {
-  return new InputError("tracker-obstacle", obstacle);
-}
-
-function learned(): InputError {
-  return new InputError("tracker-learned", "the tracker has learned more about the protocol");
 }
 
 function areEqual(one: ReadonlySet<Place>, other: ReadonlySet<Place>): boolean {

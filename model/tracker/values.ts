@@ -47,9 +47,21 @@ export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: M
   return maker.object(fields, place);
 }
 
-/** Whether a number is an epoch if its place holds epochs. A negative number stands for "no epoch". */
+/**
+ * No epoch is this high, and nor is a number that the code computes from one. So `Number.MAX_SAFE_INTEGER` can stand for
+ * "never". A protocol that begins with a high epoch must leave room for that: see {@link mostFirstEpoch}.
+ */
+export const beyondEpochs: number = 2 ** 52;
+
+/** The longest period. */
+export const mostPeriod: number = 2 ** 10;
+
+/** With the longest period, this is still only half of the way. It has room for a time in milliseconds. */
+export const mostFirstEpoch: number = beyondEpochs / mostPeriod / 2;
+
+/** Whether a number is an epoch if its place holds epochs. Any other one, such as -1 for "none", stays as it is. */
 export function mayBeEpoch(number: unknown): number is number {
-  return Number.isSafeInteger(number) && (number as number) >= 0;
+  return Number.isInteger(number) && (number as number) >= 0 && (number as number) < beyondEpochs;
 }
 
 function isNumber(value: unknown): boolean {

@@ -75,7 +75,7 @@ export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amne
 
 /** Claims that two processes never know different leaders of the same epoch. */
 export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
-  return always(
+  const claim = always(
     "followers agree",
     (world) => {
       const known = world.processes.map((view) => view.leadership).filter(({ leader }) => leader !== null);
@@ -94,6 +94,8 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
       saturation: 2,
     },
   );
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /**

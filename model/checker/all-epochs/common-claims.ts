@@ -3,6 +3,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../../spec/claims/election.ts";
 import { noOutdatedLeaderStays, noRefusedLeaderStays } from "../../../spec/claims/fencing.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../../spec/claims/recovery.ts";
+import { identify } from "../../../spec/copies.ts";
 import { isSameClaim } from "../semantics/same-claim.ts";
 import { latestLeaders } from "./latest-leaders.ts";
 
@@ -17,5 +18,6 @@ export function isCommon(claim: Claim, nodes: number): boolean {
     ...[somebodyLeads, atMostOneLeads(), oneLeadsForGood(), oneLeadsAgainAndAgain(), oneCanLeadAgain()],
     ...positions.flatMap((position) => [noRefusedLeaderStays(position), noOutdatedLeaderStays(position)]),
   ];
-  return claim.history === latestLeaders || common.some((known) => isSameClaim(known, claim));
+  const isStandIn = claim.history !== undefined && identify(claim.history) === identify(latestLeaders);
+  return isStandIn || common.some((known) => isSameClaim(known, claim));
 }

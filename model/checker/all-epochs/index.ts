@@ -13,6 +13,7 @@
  * | `latest-leaders.ts` | stand-ins for the claims that remember every leader |
  * | `lengths.ts` | lists that keep getting longer |
  * | `tracker.ts` | what takes the place of a declaration of epochs |
+ * | `one-term.ts` | the way to the other search for all terms, which needs no timing |
  *
  * This file chooses the claims that fit. If one fails a test, the search begins again without it. If the declared
  * symmetry fails its test, the search begins again without symmetry. If the declaration of epochs fails, or the protocol
@@ -46,6 +47,7 @@ import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./s
 import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
 export { mostListEntries } from "./lengths.ts";
+export { findOneTerm, type OneTermAnswer, type OneTermSearch, type OneTermYes, withOneTerm } from "./one-term.ts";
 export { type Examination, type Setting, type Tracker, withTracker } from "./tracker.ts";
 export { type Findings, findTracker, type Tracking };
 

@@ -20,6 +20,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
+import { markAsCopy } from "../../../spec/copies.ts";
 import type { History } from "../../../spec/history.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { leads, type World } from "../../../spec/world.ts";
@@ -62,6 +63,7 @@ export const latestLeaders: History<Vocabulary, LatestLeaders> = {
     isSure,
   }),
 };
+markAsCopy(latestLeaders, latestLeaders.name);
 
 /** A claim that implies the given one, and remembers few epochs. Any other claim stands for itself. */
 export function findStandIn(claim: Claim): Claim {

@@ -29,6 +29,8 @@ export interface Budget {
   readonly whole: number;
   /** The states of a graph: one for all terms, or one for infinite runs within bounds. */
   readonly graph: number;
+  /** The work of the search for one term, where no other search can say yes. */
+  readonly oneTerm: number;
   /** The states of a search on diagrams. */
   readonly inSets: number;
   /** The work of a far search within bounds; 0 if there is none. */
@@ -54,6 +56,7 @@ const ofCheck: Budget = {
   workDespiteGrowth: 2_500,
   whole: usualMostStates,
   graph: 2_000_000,
+  oneTerm: 60_000,
   inSets: mostStatesInSets,
   work: 10_000,
   patience: 180_000,
@@ -78,6 +81,7 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
     workDespiteGrowth: 2_500 * Math.max(1, times),
     whole: states,
     graph: states,
+    oneTerm: 30_000 * times,
     inSets: states,
     work: 0,
     patience: 0,
@@ -102,6 +106,7 @@ function limitCheck(states: number): Budget {
     workDespiteGrowth: Math.max(ofCheck.workDespiteGrowth, states / 100),
     whole: states,
     graph: states,
+    oneTerm: Math.min(states, Math.max(ofCheck.oneTerm, states / 100)),
     inSets: states,
     work: Math.max(ofCheck.work, states / 1_000),
     // Diagrams read the limit only after a whole round, so they would ignore a low one.

@@ -12,6 +12,28 @@ import { canonical } from "../util/canonical-json.ts";
 /** The scenario of a search, its reductions and its counts. */
 export type Search = Omit<Exploration, "verdicts" | "growth" | "unused" | "profile">;
 
+/** For a result that no search of global states has given. */
+export const emptySearch: Omit<Search, "algorithm" | "scenario" | "parameters" | "stopped"> = {
+  strategy: "breadth",
+  symmetry: false,
+  relativeEpochs: false,
+  reduction: false,
+  workers: 1,
+  states: 0,
+  initial: 1,
+  transitions: 0,
+  generated: 0,
+  depth: 0,
+  levels: 0,
+  cut: 0,
+  terminal: 0,
+  cells: 0,
+  localStates: 0,
+  messages: 0,
+  reducerCalls: 0,
+  exhaustive: false,
+};
+
 /**
  * What a search has shown about a claim.
  *
@@ -59,7 +81,8 @@ export function asDecided<T extends Exploration>(
   return { ...search, verdicts: search.verdicts.map((verdict) => addEvidence(verdict, search)) };
 }
 
-export function nameMethod({ strategy, rounds, symmetry, relativeEpochs }: Search): DecidedBy {
+export function nameMethod({ strategy, rounds, symmetry, relativeEpochs, isOneTerm }: Search): DecidedBy {
+  if (isOneTerm === true) return "one term";
   if (strategy === "walk") return "walks";
   if (strategy === "diagrams") return rounds === true ? "rounds" : "diagrams";
   return symmetry || relativeEpochs ? "representatives" : "breadth";
@@ -75,6 +98,7 @@ const searchKeys: Readonly<Record<keyof Search, true>> = {
   relativeEpochs: true,
   saturation: true,
   isOneGraph: true,
+  isOneTerm: true,
   tracked: true,
   reduction: true,
   rounds: true,

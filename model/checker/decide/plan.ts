@@ -23,40 +23,44 @@ import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts"
 import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
+import { watchOneTerm, watchOneTermForAll } from "./steps/one-term.ts";
 import { searchRelatively } from "./steps/relative.ts";
 
 /** A step runs once for the whole decision, on each rung that a pass needs, or on all rungs. */
 type Plan = readonly (readonly [step: Step, where: "once" | "required" | "all"])[];
 
 const usualPlan: Plan = [
+  [watchOneTermForAll, "once"],
   [recallAllTerms, "required"],
   // 1. A fixed number of states. Small models end here, with shortest counterexamples.
   [searchFirstLevels, "required"],
   [glanceAtDiagrams, "required"],
   // 2. Random runs on all rungs.
   [huntBriefly, "once"],
-  // 3. More states, if short walks see nothing grow.
+  // 3. One arbitrary term, for any delays and any number of faults.
+  [watchOneTerm, "once"],
+  // 4. More states, if short walks see nothing grow.
   [tryDiagrams, "required"],
   [searchIfFinite, "required"],
-  // 4. All terms at once.
+  // 5. All terms at once.
   [examineEpochs, "once"],
   [searchAllTerms, "required"],
   [searchRelatively, "required"],
-  // 5. More runs and more states, before the searches that can take minutes.
+  // 6. More runs and more states, before the searches that can take minutes.
   [searchIfGrowing, "required"],
   [huntLonger, "once"],
-  // 6. The whole search.
+  // 7. The whole search.
   [searchRunsInSets, "required"],
   [searchWhole, "required"],
   [searchInRounds, "required"],
-  // 7. Bounds: the default ones, those of an algorithm's page, and then ones that rise until a leader is replaced.
+  // 8. Bounds: the default ones, those of an algorithm's page, and then ones that rise until a leader is replaced.
   [testDefaultBounds, "required"],
   [searchFitted, "once"],
   [extendFitted, "required"],
   [searchRisingBounds, "required"],
   [searchFar, "once"],
   [searchLoopsWithinBounds, "once"],
-  // 8. Small searches on the rungs that have had none.
+  // 9. Small searches on the rungs that have had none.
   [extendAllTerms, "all"],
   [glance, "all"],
 ];

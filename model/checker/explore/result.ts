@@ -20,9 +20,18 @@ export type NotTested = { readonly needs: string; readonly isCondition?: true } 
 /**
  * A kind of search: breadth first with all states, or with symmetry or relative epochs; random runs; decision diagrams
  * by levels, or in rounds; a search within bounds that `decide` has chosen; the replay of a run that was found for
- * another purpose. The traces of walks, rounds and the last two need not be shortest.
+ * another purpose. The traces of walks, rounds and these last two need not be shortest. The search for `one term` only says
+ * yes, and does so for any delays and any number of faults that keep the disk.
  */
-export type DecidedBy = "breadth" | "representatives" | "walks" | "diagrams" | "rounds" | "bounded" | "replay";
+export type DecidedBy =
+  | "breadth"
+  | "representatives"
+  | "walks"
+  | "diagrams"
+  | "rounds"
+  | "bounded"
+  | "replay"
+  | "one term";
 
 /** The result for one claim. */
 export interface Verdict {
@@ -117,6 +126,8 @@ export interface Exploration {
    * fewer states than a search with `saturation`. It has a verdict only on the claims that no run breaks.
    */
   readonly isOneGraph?: true;
+  /** Set if it is the search for one term. Its states are those of single processes. */
+  readonly isOneTerm?: true;
   /**
    * Set on that graph if the commands have found the epochs by themselves: whether states that differ only by names of
    * processes were counted once, and from which width on gaps between epochs were.

@@ -54,6 +54,7 @@ export function strategyFrom(given: Given<typeof strategyOptions>): StrategyOpti
 }
 
 const searchWords: Readonly<Record<DecidedBy, string>> = {
+  "one term": "the search for one term",
   breadth: "breadth-first search",
   representatives: "breadth-first search with symmetry or relative epochs",
   walks: "random runs",

@@ -16,6 +16,7 @@ import { tickOptions } from "../options/scenario.ts";
 export function qualifyRequests(verdict: Verdict, { requests }: Pick<Decision, "requests">): string {
   const { withRequests, withoutRequests } = verdict;
   if (requests === undefined || withoutRequests === true) return "";
+  if (verdict.decidedBy === "one term") return ", also with any number of requests";
   if (requests.tried === 0 || withRequests === undefined) return " without requests";
   if (withRequests.same > 0) return `, also with ${countRequests(withRequests.same)}`;
   const { narrower } = withRequests;

@@ -90,7 +90,9 @@ function countLines(result: Decision, { seconds }: Told, { width, paint }: Page)
   const what =
     result.strategy === "walk"
       ? `${counted(result.states, "different state")}${initial}, ${counted(result.transitions, "step")}, longest walk ${grouped(result.depth)}`
-      : `${counted(result.states, unitOf(result))}${initial}, ${counted(result.transitions, "transition")}, ${depthInWords(result)}`;
+      : result.isOneTerm === true
+        ? `${counted(result.states, "state")} of single processes, ${counted(result.transitions, "step")}`
+        : `${counted(result.states, unitOf(result))}${initial}, ${counted(result.transitions, "transition")}, ${depthInWords(result)}`;
   const details = [
     [
       "distinct",

@@ -8,7 +8,14 @@ import {
   isRefutable,
   isUntested,
 } from "../../checker/decide/index.ts";
-import { type Decision, judge, type Reason, type Scenario, type Verdict } from "../../checker/index.ts";
+import {
+  type ClaimResult,
+  type Decision,
+  judge,
+  type Reason,
+  type Scenario,
+  type Verdict,
+} from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
 import { capitalize, counted, listed, printable } from "../../output/text/words.ts";
@@ -59,12 +66,18 @@ export function describeResult(result: Decision, advice: Advice, paint: Paint): 
     ...(isSmokePass ? ["No violation was found, which is enough for --smoke."] : []),
   ];
   const allTerms = describeAllTerms(result, isWholePass);
-  const isSaid = allTerms.length > 0 && findMainSearch(result).isOneGraph === true && advice.hasNotes !== true;
+  const { isOneGraph, isOneTerm } = findMainSearch(result);
+  const isSaid =
+    (isOneTerm === true && isFinished(result)) ||
+    (allTerms.length > 0 && isOneGraph === true && advice.hasNotes !== true);
+  const claims = result.verdicts.filter(({ kind }) => kind !== "sometimes");
+  const isAllWatched = claims.length > 0 && claims.every(isWatched);
   return [
     [label, ...sentences].join(" "),
     ...(isUnpromised ? [] : describeNeededFaults(findFirstViolation(result.verdicts)?.trace, result.scenario)),
-    ...(isWholePass ? [describeCoverage(result)] : []),
-    ...(isSaid ? [] : describeScope(result, advice)),
+    ...(isWholePass && !isAllWatched ? [describeCoverage(result)] : []),
+    ...describeOneTerm(result, isAllWatched),
+    ...(isSaid || isAllWatched ? [] : describeScope(result, advice)),
     ...allTerms,
   ];
 }
@@ -106,14 +119,31 @@ function explainReason(reason: Reason, result: Decision, { missingFault }: Advic
   }
 }
 
+function isWatched({ evidence }: ClaimResult): boolean {
+  return evidence.method === "one term" && evidence.shows === "all";
+}
+
+/** What a yes of the search for one term covers. That is more than the scenario has. */
+function describeOneTerm({ verdicts, scenario }: Decision, isAll: boolean): readonly string[] {
+  const names = verdicts.filter(isWatched).map(nameOf);
+  if (names.length === 0) return [];
+  const subject = isAll
+    ? "That covers"
+    : `For ${names.length > 3 ? `${names.length} claims` : quoteAll(names)}, the check covers`;
+  const processes = counted(scenario.nodes, "process", "processes");
+  const faults = "any number of crashes, restarts, requests and lost or duplicated messages";
+  return [`${subject} ${processes} in all terms, with any delays and ${faults}, but no lost disk or write.`];
+}
+
 /**
- * What a verdict for all terms covers, if there is one.
+ * What a verdict of the graph for all terms covers, if there is one.
  *
  * @param isCovered - whether another sentence names the processes and the faults
  */
 function describeAllTerms(result: Decision, isCovered: boolean): readonly string[] {
   const { verdicts, scenario, stopped } = result;
-  const fields = [...new Set(verdicts.flatMap((one) => (one.verdict === "holds" && one.trackedFields) || []))];
+  const holding = verdicts.filter((one) => one.verdict === "holds" && !isWatched(one));
+  const fields = [...new Set(holding.flatMap(({ trackedFields }) => trackedFields ?? []))];
   if (fields.length === 0 || stopped === "interrupted") return [];
   const processes = counted(scenario.nodes, "process", "processes");
   const faults = hazards(scenario).length === 0 ? "without faults" : "with these faults";
@@ -126,7 +156,9 @@ function describeAllTerms(result: Decision, isCovered: boolean): readonly string
 /** The subject of a sentence on the code that the tracker has followed. More requests may reach other code. */
 function nameFollowedCode({ verdicts, scenario, requests }: Decision): string {
   if (requests === undefined && scenario.requests === 0) return "Your code";
-  const tracked = verdicts.filter((one) => isAskedWithRequests(one) && one.trackedFields !== undefined);
+  const tracked = verdicts.filter(
+    (one) => isAskedWithRequests(one) && one.trackedFields !== undefined && !isWatched(one),
+  );
   const counts = tracked.map(({ withRequests }) => withRequests?.same ?? 0);
   const most = Math.max(scenario.requests, counts.length === 0 ? 0 : Math.min(...counts));
   return most === 0 ? "Without requests, your code" : `With ${countRequests(most)}, your code`;

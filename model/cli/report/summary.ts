@@ -141,6 +141,7 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false, 
   };
   const done = alike.length > 0 && !hasNotes ? "is covered" : `was explored${names}`;
   const epochs = result.isOneGraph === true && !hasNotes ? ", in all epochs" : "";
+  if (result.isOneTerm === true) return "Every reachable state is covered, in all epochs.";
   if (exhaustive) return `Every reachable state ${done}${epochs}.`;
   if (result.piledUp === true) return `Not finished: diagrams were given up after ${seen}, since messages pile up.`;
   switch (stopped) {

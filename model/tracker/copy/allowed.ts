@@ -21,7 +21,7 @@ export const simpleGlobals: readonly string[] = words(`
 export const harmless: Readonly<Record<string, readonly string[]>> = {
   Array: words("from isArray of"),
   "Array.prototype": words(`
-    at concat copyWithin entries fill flat flatMap forEach join keys map pop push reduce reduceRight reverse shift slice
+    at concat copyWithin entries fill flat flatMap forEach keys map pop push reduce reduceRight reverse shift slice
     splice toReversed toSpliced toString unshift values with
   `),
   BigInt: [],
@@ -35,15 +35,15 @@ export const harmless: Readonly<Record<string, readonly string[]>> = {
   JSON: words("parse"),
   Map: [],
   "Map.prototype": words("clear entries forEach keys values"),
-  Math: words("ceil exp floor imul log log10 log2 pow round sqrt trunc"),
+  Math: words("exp imul log log10 log2 pow sqrt"),
   Number: words("parseFloat parseInt"),
   "Number.prototype": words("toFixed toString valueOf"),
   Object: words(`
-    assign defineProperties defineProperty entries fromEntries getOwnPropertyDescriptor getOwnPropertyDescriptors
+    assign entries fromEntries getOwnPropertyDescriptor getOwnPropertyDescriptors
     getOwnPropertyNames getOwnPropertySymbols groupBy hasOwn isExtensible isSealed keys preventExtensions seal values
   `),
   "Object.prototype": words("hasOwnProperty isPrototypeOf propertyIsEnumerable toString valueOf"),
-  Reflect: words("apply defineProperty deleteProperty get getOwnPropertyDescriptor has ownKeys set"),
+  Reflect: words("apply deleteProperty get getOwnPropertyDescriptor has ownKeys set"),
   RegExp: [],
   "RegExp.prototype": words("exec test toString"),
   Set: [],
@@ -63,7 +63,7 @@ export const harmless: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const guarded: Readonly<Record<string, readonly string[]>> = {
-  Object: words("create getPrototypeOf setPrototypeOf"),
+  Object: words("getPrototypeOf setPrototypeOf"),
   Reflect: words("construct getPrototypeOf setPrototypeOf"),
   "WeakSet.prototype": words("add"),
 };

@@ -2,8 +2,9 @@
  * The built-in functions that look at a number without converting it, in a form that follows sealed numbers. With plain
  * values, each does what the original does.
  */
-import { compare, compute, testTruth } from "../operators.ts";
-import { formOf, isSealed, noteObstacle, unseal } from "../sealed.ts";
+import { compare, compute, round, testTruth } from "../operators.ts";
+import { derive, formOf, isSealed, isSealedText, noteObstacle, peek, unseal } from "../sealed.ts";
+import { writeText } from "../texts.ts";
 
 export type Native = (this: unknown, ...given: unknown[]) => unknown;
 
@@ -13,7 +14,7 @@ export type StandIn = (native: Native, self: unknown, given: unknown[]) => unkno
 /** `Math.max` or `Math.min`. A tie goes to the sealed number, so that `Math.max(0, term)` makes no epoch special. */
 function pick(isAtLeastAsGood: ">=" | "<="): StandIn {
   return (native, self, given) => {
-    if (!given.some(isSealed) || !given.every(isOrdered)) return native.apply(self, given);
+    if (!given.some(isSealed) || given.some(isSealedText) || !given.every(isOrdered)) return native.apply(self, given);
     return given.reduce((best, next) => {
       if (isSealed(best)) return compare(isAtLeastAsGood, best, next) ? best : next;
       return compare(isAtLeastAsGood, next, best) ? next : best;
@@ -23,6 +24,12 @@ function pick(isAtLeastAsGood: ">=" | "<="): StandIn {
 
 function isOrdered(value: unknown): boolean {
   return isSealed(value) || (typeof value === "number" && !Number.isNaN(value));
+}
+
+/** Converts a value to a number. A sealed one is a number already. */
+export function keepNumber(value: unknown, convert: (plain: unknown) => number): unknown {
+  const plain = isSealedText(value) ? unseal(value) : value;
+  return isSealed(plain) ? plain : convert(plain);
 }
 
 function findSign(number: unknown): number {
@@ -36,13 +43,18 @@ const absolute: StandIn = (native, self, [number]) => {
   return compare("<", number, 0) ? compute("-", 0, number) : number;
 };
 
-/** A function that has the same answer for every term and every difference. */
+/** `Math.floor` or one of its kin. */
+function roundBy(way: Parameters<typeof round>[0]): StandIn {
+  return (native, self, [number]) => (isSealed(number) ? round(way, number) : native.call(self, number));
+}
+
+/** A function that has the same answer for every term and every difference with one offset. */
 const askAboutInteger: StandIn = (native, self, [value]) => native.call(self, formOf(value)?.value ?? value);
 
 /** `includes`, `indexOf` or `lastIndexOf`: the original searches a list of the answers to the comparisons. */
 const search: StandIn = (native, self, given) => {
   const [wanted, ...rest] = given;
-  if (!isOrdered(wanted)) return native.apply(self, given);
+  if (!isOrdered(wanted) && (typeof wanted !== "string" || !Array.isArray(self))) return native.apply(self, given);
   const answers = Array.from(self as ArrayLike<unknown>, (item) => compare("===", item, wanted));
   return native.call(answers, true, ...rest);
 };
@@ -68,13 +80,48 @@ const sort: StandIn = (native, self, [order]) => {
 const withSealedKeys = new WeakSet<object>();
 
 /** A method of a set or a map whose first argument is a key. It gets the equal key that is already there, if any. */
-const useKey: StandIn = (native, self, [key, ...rest]) => {
+const useKey: StandIn = (native, self, [given, ...rest]) => {
+  const key = isSealedText(given) ? unseal(given) : given;
   const collection = self as Set<unknown>;
   if (isSealed(key)) withSealedKeys.add(collection);
   const mayEqualOther = isOrdered(key) && withSealedKeys.has(collection);
   const known = mayEqualOther ? [...collection.keys()].find((other) => compare("===", other, key)) : undefined;
   return native.call(self, known ?? key, ...rest);
 };
+
+const join: StandIn = (native, self, given) => {
+  if (!Array.isArray(self) || !self.some(isSealed)) return native.apply(self, given);
+  return writeText(self, (plain) => native.apply(plain, given) as string);
+};
+
+const stringify: StandIn = (native, self, [value, replacer, indentation]) => {
+  // With a list of keys, it does not ask an object for its keys, and so would write a sealed number as `{}`.
+  if (Array.isArray(replacer)) noteObstacle("gives JSON.stringify a list of keys, which the checker does not follow");
+  let form: ReturnType<typeof peek>;
+  const open = (_: string, part: unknown): unknown => {
+    form = peek(part) ?? form;
+    return peek(part)?.value ?? part;
+  };
+  // It ignores an object in place of the indentation.
+  const text = native.call(self, value, replacer ?? open, unseal(indentation));
+  return form === undefined ? text : derive(form, text as string);
+};
+
+/** `defineProperty` tests the flags of a descriptor for truth. */
+function guardFlags(listDescriptors: (given: unknown[]) => readonly unknown[]): StandIn {
+  return (native, self, given) => {
+    for (const descriptor of listDescriptors(given)) {
+      for (const flag of ["configurable", "enumerable", "writable"])
+        if (flag in Object(descriptor)) unseal(Reflect.get(Object(descriptor) as object, flag));
+    }
+    return native.apply(self, given);
+  };
+}
+
+const defineProperty: StandIn = guardFlags(([, , descriptor]) => [descriptor]);
+const defineProperties: StandIn = guardFlags(([, descriptors]) =>
+  Reflect.ownKeys(Object(descriptors) as object).map((key): unknown => Reflect.get(Object(descriptors) as object, key)),
+);
 
 /** A sealed number is an obstacle here, as an argument and as the result. */
 export const guard: StandIn = (native, self, given) => {
@@ -88,22 +135,28 @@ export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>
     ...forAll(["includes", "indexOf", "lastIndexOf"], search),
     ...forAll(["every", "filter", "find", "findIndex", "findLast", "findLastIndex", "some"], askPredicate),
     ...forAll(["sort", "toSorted"], sort),
+    join,
   },
   "Map.prototype": forAll(["delete", "get", "has", "set"], useKey),
   "Set.prototype": forAll(["add", "delete", "has"], useKey),
   "WeakMap.prototype": { set: (native, self, [key, value]) => native.call(self, unseal(key), value) },
-  // With a list of keys, it does not ask an object for its keys, and so would write a sealed number as `{}`.
-  JSON: {
-    stringify: (native, self, given) => {
-      if (Array.isArray(given[1]))
-        noteObstacle("gives JSON.stringify a list of keys, which the checker does not follow");
-      // It ignores an object in place of the indentation.
-      return native.call(self, given[0], given[1], unseal(given[2]));
-    },
+  JSON: { stringify },
+  Math: {
+    max: pick(">="),
+    min: pick("<="),
+    sign,
+    abs: absolute,
+    ceil: roundBy("ceil"),
+    floor: roundBy("floor"),
+    round: roundBy("round"),
+    trunc: roundBy("trunc"),
   },
-  Math: { max: pick(">="), min: pick("<="), sign, abs: absolute },
+  Reflect: { defineProperty },
   Number: forAll(["isFinite", "isInteger", "isNaN", "isSafeInteger"], askAboutInteger),
   Object: {
+    create: (native, self, given) => defineProperties((...all) => guard(native, self, all), self, given),
+    defineProperty,
+    defineProperties,
     is: (native, self, [one, other]) =>
       isSealed(one) || isSealed(other) ? compare("===", one, other) : native.call(self, one, other),
     isFrozen: askAboutInteger,

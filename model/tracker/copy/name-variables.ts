@@ -21,6 +21,7 @@ export function nameVariables(
   variables: string,
   isOfLibrary: (node: t.Node) => boolean,
 ): void {
+  if (node.type === "ClassBody" && !isOfLibrary(node)) namePrivateFields(script, node, variables);
   if (!("params" in node && "body" in node) || node.body.type !== "BlockStatement") return;
   const { params, body } = node;
   const patterns = [...params, ...body.body.flatMap(listDeclared)].filter((pattern) => !isOfLibrary(pattern));
@@ -28,6 +29,17 @@ export function nameVariables(
   if (patterns.length === 0 || !hasFunction(body)) return;
   const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
   script.appendLeft(body.start! + 1, ` if (${variables}.isLoading) ${variables}.add({ ${readers} });`);
+}
+
+/** No description of an object shows these. */
+function namePrivateFields(script: MagicString, { body, end }: t.ClassBody, variables: string): void {
+  for (const member of body) {
+    if (member.type !== "ClassPrivateProperty") continue;
+    const name = `#${member.key.id.name}`;
+    const field = `${member.static ? "static " : ""}${name}$named`;
+    const adding = `${variables}.isLoading && ${variables}.add({ ["${name}"]: () => this.${name} })`;
+    script.prependRight(end! - 1, `; ${field} = ${adding}; `);
+  }
 }
 
 /** A function or a class is a variable, too, and can have fields. */

@@ -21,11 +21,12 @@
 import { type Context, createContext, runInContext } from "node:vm";
 import { testTruth } from "../operators.ts";
 import { elsewhere } from "../places.ts";
-import { noteObstacle, unseal } from "../sealed.ts";
+import { isSealed, noteObstacle, unseal } from "../sealed.ts";
+import { toText } from "../texts.ts";
 import { type Maker, mapNumbers } from "../values.ts";
 import { guarded, harmless, harmlessOfIterators, simpleGlobals } from "./allowed.ts";
 import { namesOfModules } from "./bundle.ts";
-import { followed, guard, type Native, type StandIn } from "./followed.ts";
+import { followed, guard, keepNumber, type Native, type StandIn } from "./followed.ts";
 import { convertObject, followHandler } from "./returned.ts";
 import { Variables } from "./variables.ts";
 
@@ -70,6 +71,7 @@ export class Realm {
     this.#replaceFunctions("Iterator.prototype", harmlessOfIterators, iterators);
     this.#followReturns();
     this.#guardClasses();
+    this.#followConversions();
     this.#replaceGlobals();
   }
 
@@ -92,10 +94,7 @@ export class Realm {
   #findStandIn(path: string, name: string): StandIn {
     if (Object.hasOwn(followed[path] ?? {}, name)) return followed[path]![name]!;
     if (guarded[path]?.includes(name)) return guard;
-    // Redux draws the names of its own actions when it is imported.
-    const mayLoadWith = `${path}.${name}` === "Math.random";
-    return (native, self, given) =>
-      mayLoadWith && this.variables.isLoading ? native.apply(self, given) : refuse(`${path}.${name}`);
+    return () => refuse(`${path}.${name}`);
   }
 
   /** See `returned.ts`. */
@@ -124,6 +123,22 @@ export class Realm {
       });
       Object.defineProperty(this.globals, name, { value });
       if (name !== "Array" && name !== "Proxy") Object.defineProperty(native.prototype, "constructor", { value });
+    }
+  }
+
+  /** With `new`, they convert a sealed number, which is an obstacle. */
+  #followConversions(): void {
+    const conversions: Readonly<Record<string, (value: unknown) => unknown>> = {
+      Number: (value) => keepNumber(value, Number),
+      String: toText,
+    };
+    for (const [name, convert] of Object.entries(conversions)) {
+      const native = Reflect.get(this.globals, name) as Native;
+      const apply = (_: Native, self: unknown, given: unknown[]): unknown =>
+        isSealed(given[0]) ? convert(given[0]) : Reflect.apply(native, self, given);
+      const value = new Proxy(native, { apply });
+      Object.defineProperty(this.globals, name, { value });
+      Object.defineProperty(native.prototype, "constructor", { value });
     }
   }
 

@@ -9,7 +9,9 @@
  * | identity; also order and sums, which must work | `a === b` | `$["==="](a, b)` |
  * | the same in an assignment | `a.b += 1` | `a.b = $["+"](a.b, 1)` |
  * | truth, after `if`, `while`, `for` and `!`, and before `?`, `&&` and `||` | `if (a)` | `if ($.testTruth((a)))` |
- * | identity in a `switch` | `case a:` | `case $.unseal((a)):` |
+ * | identity in a `switch` | `switch (a) { case b:` | `const c = (a); switch (true) { case $["==="](c, (b)):` |
+ * | a text, which may go only to a log | `` `term ${a}` `` | `` $.joinTexts`term ${$.toText((a))}` `` |
+ * | a number | `+a` | `$.toNumber(a)` |
  * | the type | `typeof a.b` | `$.typeOf(a.b)` |
  * | an exception that only a sealed number causes | `catch {` | `catch { $.noteCatch();` |
  * | the same, if a `return` in `finally` drops it | `} finally {` | `} catch (error) { $.noteCatch(); throw error; } finally {` |
@@ -41,18 +43,26 @@ export function rewrite(code: string): MagicString {
   const isOfLibrary = findLibraries(code);
   walk(program as never, {
     leave(node: unknown, parent: unknown) {
-      rewriteNode(script, node as t.Node, parent as t.Node | null);
+      rewriteNode(script, node as t.Node, parent as t.Node | null, isOfLibrary);
       nameVariables(script, node as t.Node, `${runtimeName}.variables`, isOfLibrary);
     },
   });
   return script;
 }
 
-function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): void {
+function rewriteNode(
+  script: MagicString,
+  node: t.Node,
+  parent: t.Node | null,
+  isOfLibrary: (node: t.Node) => boolean,
+): void {
   switch (node.type) {
-    case "BinaryExpression":
-      if (mayReadNumber(node)) writeCall(script, node, `${runtimeName}["${node.operator}"](`, ", ");
+    case "BinaryExpression": {
+      // Libraries such as Immer compare objects only to spare a copy.
+      const owner = /^[=!]==$/.test(node.operator) && !isOfLibrary(node) ? `${runtimeName}.own` : runtimeName;
+      if (mayReadNumber(node)) writeCall(script, node, `${owner}["${node.operator}"](`, ", ");
       break;
+    }
     case "AssignmentExpression":
       rewriteAssignment(script, node);
       break;
@@ -65,6 +75,7 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
     case "UnaryExpression":
       if (node.operator === "!") rewriteTest(script, node.argument);
       if (node.operator === "typeof") rewriteTypeof(script, node);
+      if (node.operator === "+") rewritePlus(script, node);
       break;
     case "IfStatement":
     case "WhileStatement":
@@ -74,8 +85,10 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
       if (node.test) rewriteTest(script, node.test);
       break;
     case "SwitchStatement":
-      for (const value of [node.discriminant, ...node.cases.flatMap(({ test }) => test ?? [])])
-        surround(script, value, `${runtimeName}.unseal((`, "))");
+      rewriteSwitch(script, node);
+      break;
+    case "TemplateLiteral":
+      if (parent?.type !== "TaggedTemplateExpression" || parent.quasi !== node) rewriteTemplate(script, node);
       break;
     case "CatchClause":
       script.appendLeft(node.body.start! + 1, ` ${runtimeName}.noteCatch();`);
@@ -89,6 +102,8 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
       break;
     case "MemberExpression":
       if (readsClass(node, parent)) surround(script, node, `(${runtimeName}.guardClass(`, "))");
+      if (readOriginal(script, node) === "Math.random" && isOfLibrary(node))
+        script.update(node.start!, node.end!, `${runtimeName}.random`);
       break;
     case "CallExpression":
       rewriteCloneByJson(script, node);
@@ -97,11 +112,32 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
   }
 }
 
-/** `in` asks the proxy. And no number is identical to a text or to `null`. */
+/** `in` asks the proxy. And nothing that is sealed is identical to `null`. */
 function mayReadNumber({ operator, left, right }: t.BinaryExpression): boolean {
   if (operator === "in") return false;
-  const isNoNumber = ({ type }: t.Node): boolean => type === "StringLiteral" || type === "NullLiteral";
-  return !((operator === "===" || operator === "!==") && (isNoNumber(left) || isNoNumber(right)));
+  const hasNull = left.type === "NullLiteral" || right.type === "NullLiteral";
+  return !((operator === "===" || operator === "!==") && hasNull);
+}
+
+function rewriteSwitch(script: MagicString, { start, end, discriminant, cases }: t.SwitchStatement): void {
+  const value = `${runtimeName}Switch${start}`;
+  const closing = script.original.indexOf(")", discriminant.end!);
+  script.update(start!, discriminant.start!, `{ const ${value} = (`);
+  script.update(closing, closing + 1, "); switch (true)");
+  for (const { test } of cases) if (test) surround(script, test, `${runtimeName}["==="](${value}, (`, "))");
+  script.appendLeft(end!, " }");
+}
+
+/** Each part becomes a text before the next one is computed, as in the original. */
+function rewriteTemplate(script: MagicString, node: t.TemplateLiteral): void {
+  if (node.expressions.length === 0) return;
+  for (const part of node.expressions) surround(script, part, `${runtimeName}.toText((`, "))");
+  surround(script, node, `(${runtimeName}.joinTexts`, ")");
+}
+
+function rewritePlus(script: MagicString, { start, end, argument }: t.UnaryExpression): void {
+  script.update(start!, argument.start!, ` ${runtimeName}.toNumber(`);
+  script.appendLeft(end!, ")");
 }
 
 function rewriteTest(script: MagicString, test: t.Node): void {

@@ -1,28 +1,52 @@
 /** What the rewritten script calls. `rewrite.ts` says where. */
-import { compute, operators, testTruth } from "../operators.ts";
-import { isSealed, noteObstacle, unseal } from "../sealed.ts";
+import { compare, compute, operators, testTruth } from "../operators.ts";
+import { currentUses, isSealed, noteObstacle, peek, unseal } from "../sealed.ts";
+import { joinTexts, toText } from "../texts.ts";
+import { keepNumber } from "./followed.ts";
 import type { Realm } from "./realm.ts";
 import { isInstance } from "./returned.ts";
+import type { Variables } from "./variables.ts";
 
 export function createRuntime({ globals, guardClass, variables }: Realm): object {
   return {
     variables,
     ...operators,
+    own: {
+      "===": (left: unknown, right: unknown) => areIdentical(variables, left, right),
+      "!==": (left: unknown, right: unknown) => !areIdentical(variables, left, right),
+    },
     instanceof: isInstance,
     testTruth,
     guardClass,
     increase,
+    toText,
+    joinTexts,
+    toNumber: (value: unknown) => keepNumber(value, (plain) => +(plain as number)),
     unseal: (value: unknown) => unseal(value),
-    typeOf: (value: unknown) => (isSealed(value) ? "number" : typeof value),
+    typeOf: (value: unknown) => typeof (peek(value)?.value ?? value),
+    // Redux draws the names of its own actions when it is imported.
+    random: () => (variables.isLoading ? Math.random() : globals.Math.random()),
     // The user's own module may have taken another path, without the exception.
     noteCatch: () => noteObstacle("catches an exception, which the checker does not follow"),
     cloneByJson: (value: unknown) => cloneByJson(globals.JSON, value),
   };
 }
 
+/** The checker gives a function frozen copies. So it cannot tell which objects are one in a host. */
+function areIdentical(variables: Variables, left: unknown, right: unknown): boolean {
+  const isStored = (one: unknown): boolean =>
+    typeof one === "object" && one !== null && !isSealed(one) && !variables.has(one) && Object.isFrozen(one);
+  if (typeof left === "object" && typeof right === "object" && left !== right) {
+    if ((isStored(left) && variables.has(right)) || (isStored(right) && variables.has(left)))
+      noteObstacle("compares a stored object with a constant by identity, which the checker does not follow");
+    currentUses().hasComparedObjects ||= isStored(left) && isStored(right);
+  }
+  return compare("===", left, right);
+}
+
 /** The value after `++` or `--`. With 0, it is the value before, as a number. */
 function increase(value: unknown, by: number): unknown {
-  if (isSealed(value)) return compute("+", value, by);
+  if (isSealed(value)) return compute("+", keepNumber(value, Number), by);
   if (typeof value === "bigint") return value + BigInt(by);
   return by === 0 ? Number(value) : Number(value) + by;
 }

@@ -22,9 +22,11 @@ import type { Model } from "../../../spec/model.ts";
 import { canonical, isExactCopy } from "../../checker/util/canonical-json.ts";
 import { said } from "../../checker/util/errors.ts";
 import type { Border, Call, Functions } from "../calls.ts";
+import type { Epochs } from "../guess.ts";
 import { tolerance } from "../needs.ts";
 import { elsewhere, type Place } from "../places.ts";
-import { formOf, noteObstacle, noteUses, problems, seal, setClassOfNumbers, type Tolerance, Uses } from "../sealed.ts";
+import { checkResult } from "../results.ts";
+import { formOf, noteUses, seal, setClassOfNumbers, type Tolerance, Uses } from "../sealed.ts";
 import { type Maker, mapNumbers, mayBeEpoch, type Replace } from "../values.ts";
 import { type Bundle, exportsName } from "./bundle.ts";
 import { allowedGlobals, Realm } from "./realm.ts";
@@ -43,7 +45,8 @@ interface Instance {
 
 /** Says which numbers of a call's input are sealed, and notes a number of its result. */
 interface Sealing {
-  isSealed(number: unknown, place: Place): boolean;
+  /** `undefined` if the numbers of this place stay plain. */
+  findPeriod(place: Place): number | undefined;
   noteResult(number: unknown, place: Place, uses: Uses): void;
 }
 
@@ -87,15 +90,15 @@ export class TrackedCopy {
     // What an earlier search has left behind says nothing about this one.
     if (this.findChangedVariable() !== undefined) this.#checking = this.#loadAgain();
     this.trace(call);
-    const uses = this.check(call, new Set());
-    return uses.obstacle === null ? null : this.describe(call, new Set(), uses);
+    const uses = this.check(call, new Map());
+    return uses.obstacle === null ? null : this.describe(call, new Map(), uses);
   }
 
   /** What a call does with the epochs in these places. */
-  check(call: Call, epochs: ReadonlySet<Place>, uses: Uses = new Uses(tolerance)): Uses {
+  check(call: Call, epochs: Epochs, uses: Uses = new Uses(tolerance)): Uses {
     const sealing: Sealing = {
-      isSealed: (number, place) => epochs.has(place) && mayBeEpoch(number),
-      noteResult: (number, place) => checkResult(number, place, epochs.has(place), call, uses),
+      findPeriod: (place) => epochs.get(place),
+      noteResult: (number, place) => checkResult(number, place, epochs.get(place), call.kind),
     };
     try {
       const answer = this.#repeat(call, this.#checking, sealing, uses);
@@ -125,7 +128,7 @@ export class TrackedCopy {
   }
 
   /** The obstacle of a call as a clause, with its expression and its line. */
-  describe(call: Call, epochs: ReadonlySet<Place>, found: Uses, limits: Tolerance = tolerance): string {
+  describe(call: Call, epochs: Epochs, found: Uses, limits: Tolerance = tolerance): string {
     const { obstacle } = this.check(call, epochs, new Uses(limits, true));
     const { problem, stack = "" } = obstacle ?? found.obstacle!;
     return `${describeSite(stack, this.#bundle, this.#script) ?? call.name} ${problem}`;
@@ -148,8 +151,10 @@ export class TrackedCopy {
   }
 
   #repeat(call: Call, { realm, functions, maker }: Instance, sealing: Sealing, uses: Uses): unknown {
-    const sealSome: Replace = (number, place) =>
-      sealing.isSealed(number, place) ? seal(number as number, place) : number;
+    const sealSome: Replace = (number, place) => {
+      const period = sealing.findPeriod(place);
+      return period !== undefined && mayBeEpoch(number) ? seal(number, place, period) : number;
+    };
     const open: Replace = (number, place) => {
       sealing.noteResult(number, place, uses);
       return formOf(number)?.value ?? number;
@@ -165,33 +170,12 @@ export class TrackedCopy {
 }
 
 const tracing: Sealing = {
-  isSealed: (number, { role }) => role !== "other" && mayBeEpoch(number),
+  findPeriod: ({ role }) => (role === "other" ? undefined : 1),
   noteResult(number, place, { links }) {
     const form = formOf(number);
-    if (form !== undefined && !form.isDifference) links.push([form.place, place]);
+    if (typeof form?.value === "number" && form.minus === 0) links.push([form.place, place]);
   },
 };
-
-/** Notes what a number in the result of a call needs. */
-function checkResult(number: unknown, place: Place, holdsEpochs: boolean, { kind }: Call, uses: Uses): void {
-  const form = formOf(number);
-  if (form === undefined) {
-    if (!holdsEpochs || !mayBeEpoch(number)) return;
-    uses.special = Math.max(uses.special, number);
-    if (number > tolerance.special) noteObstacle(`sets “${place.field}” to the fixed term ${number}`, place);
-    return;
-  }
-  const { offset, isDifference, stack } = form;
-  const mostRaise = kind === "claim" ? 0 : tolerance.raise;
-  const refuse = (problem: string): void => {
-    uses.obstacle ??= { problem, place: form.place, stack };
-  };
-  if (isDifference) refuse(problems.distance);
-  else if (offset < 0) refuse("lowers a term");
-  else if (offset > mostRaise) refuse(`raises a term by ${offset}`);
-  else if (!holdsEpochs) refuse(`uses a term as “${place.field}”`);
-  else uses.raise = Math.max(uses.raise, offset);
-}
 
 function freezing(maker: Maker): Maker {
   return {

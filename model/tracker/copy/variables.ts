@@ -6,7 +6,7 @@
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * `WeakMap`, a private field, and a variable of a library or of an inner block are hidden from it.
+ * `WeakMap`, and a variable of a library or of an inner block are hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -20,38 +20,49 @@ export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
-  #loaded: readonly (readonly unknown[])[] = [];
+  /** By variable: its value after loading. */
+  #values: readonly unknown[] = [];
+  /** All that the variables have led to then, with the first variable that has it, and its keys and values. */
+  readonly #objects = new Map<unknown, { readonly name: string; readonly parts: readonly unknown[] }>();
+  /** Those that can change. */
+  #open: readonly object[] = [];
 
   add(readers: Readers): void {
     this.#readers.push(...Object.entries(readers));
   }
 
+  /** Whether a value is an object that the variables have led to after loading. */
+  has(value: unknown): boolean {
+    return this.#objects.has(value);
+  }
+
   /** Takes the present values as those that must stay. */
   endLoading(): void {
     this.isLoading = false;
-    this.#loaded = this.#describe();
+    this.#values = this.#readers.map(([, read]) => readIfSet(read));
+    for (const [i, [name]] of this.#readers.entries()) {
+      const reached = [this.#values[i]];
+      // The list grows while it is read.
+      for (const part of reached) {
+        if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
+        const parts = listParts(part as object);
+        this.#objects.set(part, { name, parts });
+        for (const inner of parts) reached.push(inner);
+      }
+    }
+    const canChange = (one: object): boolean => !Object.isFrozen(one) || types.isMap(one) || types.isSet(one);
+    this.#open = ([...this.#objects.keys()] as object[]).filter(canChange);
   }
 
   /** The name of a variable that has changed since the module was loaded; `undefined` if none has. */
   findChanged(): string | undefined {
-    const differs = (parts: readonly unknown[], i: number): boolean =>
-      parts.length !== this.#loaded[i]!.length || parts.some((part, j) => !Object.is(part, this.#loaded[i]![j]));
-    return this.#readers[this.#describe().findIndex(differs)]?.[0];
-  }
-
-  /** By variable: its value, and all keys and values in it. An object is opened only for the first variable that has it. */
-  #describe(): readonly (readonly unknown[])[] {
-    const opened = new Set<unknown>();
-    return this.#readers.map(([, read]) => {
-      const parts = [readIfSet(read)];
-      // The list grows while it is read.
-      for (const part of parts) {
-        if (Object(part) !== part || opened.has(part) || types.isProxy(part)) continue;
-        opened.add(part);
-        for (const inner of listParts(part as object)) parts.push(inner);
-      }
-      return parts;
-    });
+    const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
+    const hasChanged = (object: object): boolean => {
+      const before = this.#objects.get(object)!.parts;
+      const now = listParts(object);
+      return now.length !== before.length || now.some((part, i) => !Object.is(part, before[i]));
+    };
+    return assigned?.[0] ?? this.#objects.get(this.#open.find(hasChanged))?.name;
   }
 }
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { countRuns } from "../../../.config/runs.ts";
 import { tolerance } from "../needs.ts";
 import { Place } from "../places.ts";
-import { type Form, formOf, noteUses, seal, Uses } from "../sealed.ts";
+import { type Form, noteUses, peek, seal, Uses } from "../sealed.ts";
 import { arbitraryProgram, compilePlain, compileRewritten, type Run } from "./programs.ts";
 
 const numRuns = 4 * countRuns(500);
@@ -13,12 +13,18 @@ const places = ["a", "b", "c"].map((name) => new Place(name, "data"));
 const threeOf = <T>(one: fc.Arbitrary<T>): fc.Arbitrary<T[]> => fc.array(one, { minLength: 3, maxLength: 3 });
 const arbitraryEpochs = fc.array(threeOf(fc.nat(9)), { minLength: 4, maxLength: 4 });
 
+const arbitraryPeriod = fc.constantFrom(1, 1, 2, 6);
+
+/** The numbers with these epochs. Each has a remainder of its own. */
+function pack(epochs: readonly number[], period: number): readonly number[] {
+  return epochs.map((epoch, i) => epoch * period + (i % period));
+}
+
 /** One call with sealed numbers: each value that it has noted, with its form if it is sealed. */
-function runSealed(run: Run, epochs: readonly number[]) {
+function runSealed(run: Run, epochs: readonly number[], period: number) {
   const uses = new Uses(tolerance);
-  const noted = noteUses(uses, () =>
-    run(epochs.map((epoch, i) => seal(epoch, places[i]!))).map((value) => ({ value, form: formOf(value) })),
-  );
+  const sealAll = (): readonly object[] => pack(epochs, period).map((number, i) => seal(number, places[i]!, period));
+  const noted = noteUses(uses, () => run(sealAll()).map((value) => ({ value, form: peek(value) })));
   return { uses, noted };
 }
 
@@ -36,13 +42,14 @@ test("with plain values, the rewritten function has the same result and the same
 
 test("with sealed numbers, it has them too, unless it notes an obstacle", () => {
   const seen = { followed: 0, refused: 0 };
-  const property = fc.property(arbitraryProgram(3), arbitraryEpochs, (program, all) => {
+  const property = fc.property(arbitraryProgram(3), arbitraryEpochs, arbitraryPeriod, (program, all, period) => {
     const plain = compilePlain(program);
     const rewritten = compileRewritten(program);
     for (const epochs of all) {
-      const { uses, noted } = runSealed(rewritten, epochs);
+      const { uses, noted } = runSealed(rewritten, epochs, period);
       seen[uses.obstacle === null ? "followed" : "refused"]++;
-      if (uses.obstacle === null) expect(noted.map(({ value, form }) => form?.value ?? value)).toEqual(plain(epochs));
+      if (uses.obstacle === null)
+        expect(noted.map(({ value, form }) => form?.value ?? value)).toEqual(plain(pack(epochs, period)));
     }
   });
   fc.assert(property, { numRuns });
@@ -63,24 +70,37 @@ function areAlike(epochs: readonly number[], others: readonly number[], { specia
   );
 }
 
-/** Whether a plain value is the one that a noted value stands for with other epochs. A difference may be any number. */
-function standsFor(value: unknown, form: Form | undefined, others: readonly number[], plain: unknown): boolean {
-  if (form === undefined) return Object.is(plain, value);
-  return form.isDifference ? typeof plain === "number" : plain === others[places.indexOf(form.place)]! + form.offset;
+/** Whether other epochs pass the same tests. */
+function passSameTests(_: readonly number[], others: readonly number[], { tests }: Uses): boolean {
+  return tests.every(({ plus, minus, most, isTrue }) => subtract(others, plus, minus) <= most === isTrue);
 }
 
-test("without an obstacle, the plain function takes the same path for all epochs that are alike", () => {
+function subtract(epochs: readonly number[], plus: number, minus: number): number {
+  return (epochs[plus - 1] ?? 0) - (epochs[minus - 1] ?? 0);
+}
+
+/** Whether a plain value is the one that a noted value stands for with other epochs. A sealed text may be any text. */
+function standsFor(value: unknown, form: Form | undefined, others: readonly number[], plain: unknown): boolean {
+  if (form === undefined) return Object.is(plain, value) || plain === value;
+  if (typeof form.value === "string") return typeof plain === "string" && plain !== "";
+  return Math.abs((plain as number) - form.period * subtract(others, form.plus, form.minus) - form.offset) < 1e-9;
+}
+
+test.each([
+  ["are alike", areAlike],
+  ["pass the same tests", passSameTests],
+])("without an obstacle, the plain function takes the same path for all epochs that %s", (_, isCovered) => {
   let compared = 0;
-  const property = fc.property(arbitraryProgram(1), arbitraryEpochs, (program, all) => {
+  const property = fc.property(arbitraryProgram(1), arbitraryEpochs, arbitraryPeriod, (program, all, period) => {
     const plain = compilePlain(program);
     const rewritten = compileRewritten(program);
     for (const epochs of all) {
-      const { uses, noted } = runSealed(rewritten, epochs);
+      const { uses, noted } = runSealed(rewritten, epochs, period);
       if (uses.obstacle !== null) continue;
-      const alike = allTriples.filter((others) => areAlike(epochs, others, uses));
-      compared += alike.length - 1;
-      const differing = alike.find((others) => {
-        const found = plain(others);
+      const covered = allTriples.filter((others) => isCovered(epochs, others, uses));
+      compared += covered.length - 1;
+      const differing = covered.find((others) => {
+        const found = plain(pack(others, period));
         return (
           found.length !== noted.length || noted.some(({ value, form }, i) => !standsFor(value, form, others, found[i]))
         );

@@ -25,12 +25,13 @@ function fill(
 
 const split = (text: string): readonly string[] => text.trim().split(/\s+¦\s+|\n\s*/);
 
-/** In a template, `#t` is a term, `#v` any value, `#s` a statement, `#x` a variable, and `#k` a small number. */
+/** In a template, `#t` is a term, `#v` any value, `#s` a statement, `#x` a variable, `#k` a small number, `#p` a period, and `#r` a way to round. */
 const templates = {
   terms: split(`
     (#t + #k) ¦ (#k + #t) ¦ (#t - #k) ¦ note(#t) ¦ Math.max(#t, #t) ¦ Math.min(#t, #t) ¦ Math.max(#k, #t)
     (#v ? #t : #t) ¦ (#t || #t) ¦ (#t ?? #t) ¦ (#v, #t) ¦ #x++ ¦ (++#x) ¦ #x-- ¦ (#x += #k) ¦ (#x -= #k) ¦ (#x = #t)
-    [#t, #t, #t].sort((p, q) => p - q)[1] ¦ JSON.parse(JSON.stringify([#t]))[0]
+    [#t, #t, #t].sort((p, q) => p - q)[1] ¦ JSON.parse(JSON.stringify([#t]))[0] ¦ Number(#t) ¦ (+#t)
+    Math.floor((#t * #p + #k) / #p) ¦ Math.ceil((#t * #p - #k) / #p) ¦ (#t - #t % #p) ¦ (Math.#r(#t / #p) * #p)
   `),
   comparisons: split(`
     (#t #c #t) ¦ (#t #c #t) ¦ (#t #c #n) ¦ (#n #c #t) ¦ (#t - #t #c #n) ¦ (#n #c #t - #t) ¦ (#k - (#t - #t) #c #n)
@@ -38,9 +39,11 @@ const templates = {
     (Math.abs(#t - #t) #c #n) ¦ Math.sign(#t - #t) ¦ (#t #c #o) ¦ (!#t) ¦ (!(#t - #t)) ¦ (typeof #t) ¦ Boolean(#t)
     [#t, #k].includes(#t) ¦ [#t, #t].indexOf(#k) ¦ new Set([#t, #t, #k]).size ¦ new Map([[#t, "found"]]).get(#t)
     Object.is(#t, #t) ¦ Number.isInteger(#t) ¦ [#t, #t].filter((p) => p).length ¦ [#t, #t].findIndex((p) => p - #t)
+    (#t % #p) ¦ (#t * #p #c #n) ¦ (#t * 2 + #k #c #t * 2) ¦ ((#t - #t) * #p #c #n) ¦ (Math.#r(#t / #p) #c #n)
   `),
   values: split(`
     (#v && #v) ¦ (#v || #v) ¦ (!#v) ¦ note(#v) ¦ (#v ? #v : #v) ¦ (typeof missing) ¦ (typeof #v) ¦ ("x" in o)
+    \`\${#v} and \${#v}\` ¦ ("term " + #v) ¦ String(#v) ¦ [#v, #v].join() ¦ (\`\${#t}\` === "2") ¦ ["2"].includes(#v)
   `),
   obstacles: split(`
     (#v #m #v) ¦ (#t #m #k) ¦ (#t + #t) ¦ (#k - #t) ¦ (#t + 0.5) ¦ (-#t) ¦ (+#t) ¦ (~#t) ¦ \`\${#t}\` ¦ (#t == "2")
@@ -51,9 +54,10 @@ const templates = {
   statements: split(`
     note(#v); ¦ note(#v); ¦ #x = #t; ¦ #x++; ¦ if (#v) #s ¦ if (#v) { #s } else { #s } ¦ if (#v) return #v;
     for (let i = 0; i < 2 && #v; i++) #s ¦ while (#v) { #s break; } ¦ do { #s } while (!note(true));
+    switch (#v) { case #v: #s case #k: #s break; default: #s }
   `),
   otherStatements: split(`
-    switch (#v) { case #v: #s case #k: #s break; default: #s } ¦ try { #s null.x; } catch { #s } finally { #s }
+    try { #s null.x; } catch { #s } finally { #s }
   `),
 };
 
@@ -62,6 +66,8 @@ export function arbitraryProgram(obstacleWeight: number): fc.Arbitrary<string> {
   const variable = fc.constantFrom("a", "b", "c", "o.x", 'o["y"]');
   const leaves = {
     x: variable,
+    p: fc.constantFrom("1", "2", "3", "6"),
+    r: fc.constantFrom("floor", "ceil", "round", "trunc"),
     k: fc.constantFrom("0", "1", "2", "3"),
     n: fc.constantFrom("0", "1", "2", "3", "5", "(-1)", "(-2)", "1.5", "(-2.5)"),
     o: fc.constantFrom("null", "undefined", "true", "false", "NaN", "Infinity"),

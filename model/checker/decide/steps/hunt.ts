@@ -13,6 +13,7 @@ import type { Trace } from "../../semantics/trace-types.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { hasRoot } from "../../state-space/state-space.ts";
 import { withFairness } from "../epoch-graphs.ts";
+import { emptySearch } from "../evidence.ts";
 import { areAlike } from "../facts.ts";
 import type { Inquiry } from "../inquiry.ts";
 import type { Rung } from "../questions.ts";
@@ -150,24 +151,14 @@ function describeRun({ model, parameters }: Inquiry, scenario: Scenario, trace: 
     algorithm: model.protocol.name,
     scenario,
     parameters,
-    symmetry: false,
+    ...emptySearch,
     relativeEpochs: trace.epochsRise !== undefined,
-    reduction: false,
     strategy: "walk",
-    workers: 1,
     states: steps + 1,
-    initial: 1,
     transitions: steps,
     generated: steps + 1,
     depth: steps,
     levels: steps + 1,
-    cut: 0,
-    terminal: 0,
-    cells: 0,
-    localStates: 0,
-    messages: 0,
-    reducerCalls: 0,
-    exhaustive: false,
     stopped: "walks",
     verdicts: [verdict],
   };

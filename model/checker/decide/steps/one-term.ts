@@ -1,0 +1,75 @@
+/** The step that asks the search for one term. Its yes answers a claim on every rung with as many processes. */
+import type { Claim } from "../../../../spec/claim.ts";
+import { identifyClaim } from "../../../../spec/titles.ts";
+import { findOneTerm, type OneTermYes } from "../../all-epochs/index.ts";
+import type { Exploration, Verdict } from "../../explore/result.ts";
+import { isClaimedIn, whyNotTested } from "../../explore/tested.ts";
+import { configurationsOf } from "../../semantics/check-model.ts";
+import { hazards, type Scenario } from "../../semantics/scenario.ts";
+import { addToTally } from "../../semantics/tally.ts";
+import type { Progress } from "../../state-space/limits.ts";
+import { hasRoot } from "../../state-space/state-space.ts";
+import { emptySearch } from "../evidence.ts";
+import type { Inquiry } from "../inquiry.ts";
+import { isAsked } from "../questions.ts";
+
+/** The rows of a table share this search, so it comes before all others. */
+export function* watchOneTermForAll(inquiry: Inquiry): Generator<Progress, void> {
+  if (inquiry.isOneOfMany) yield* watchOneTerm(inquiry);
+}
+
+export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
+  const { model, parameters, given, budget, findings, refusals } = inquiry;
+  const search = findOneTerm(model);
+  const scenario = inquiry.reach(given);
+  if (search === undefined || hasRoot(model) || !isCovered(scenario)) return;
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
+  const rungs = inquiry.rungs.filter((rung) => rung.scenario.nodes === scenario.nodes);
+  const open = new Set(rungs.flatMap((rung) => (rung.isRequired ? inquiry.listOpen(rung) : [])));
+  // With timing, the graph for all terms is another way to a yes.
+  const mostWork = scenario.timing === "timely" ? budget.oneTerm / 10 : budget.oneTerm;
+  const kept = new Map<Claim, OneTermYes>();
+  for (const claim of open) {
+    const steps = search({ model, scenario, parameters, configurations }, claim, mostWork);
+    let next = steps.next();
+    for (; next.done !== true && !inquiry.isInterrupted; next = steps.next()) yield next.value;
+    if (next.done !== true || next.value === null) continue;
+    if (!("obstacle" in next.value)) kept.set(claim, next.value);
+    else if (scenario.timing !== "timely") refusals.noteObstacle(next.value.obstacle, [claim]);
+  }
+  const [yes] = kept.values();
+  if (yes === undefined) return;
+  addToTally(model, yes.states, true);
+  for (const rung of rungs) {
+    const claims = [...kept.keys()].filter((claim) => isAsked(claim, rung, given));
+    findings.add({ rung, search: describeYes(inquiry, inquiry.reach(rung), claims, yes), scope: inquiry.scope });
+  }
+}
+
+/** A process that loses a write may vote twice. And the bounds of a user ask for a search within them. */
+function isCovered(scenario: Scenario): boolean {
+  const losesDisk = hazards(scenario).some((hazard) => hazard === "amnesia" || hazard === "lost write");
+  return !losesDisk && Object.keys(scenario.bounds).length === 0;
+}
+
+function describeYes(inquiry: Inquiry, scenario: Scenario, claims: readonly Claim[], yes: OneTermYes): Exploration {
+  const { model, parameters } = inquiry;
+  const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
+  const verdicts = claims.map((claim): Verdict => {
+    const { kind, under } = claim;
+    // Only a real run reaches a witness. The conclusion looks at that.
+    const notTested = whyNotTested(claim, explored, () => "holds");
+    const about = { ...identifyClaim(claim), kind, under, claimed: isClaimedIn(claim, explored, model) };
+    return {
+      ...about,
+      verdict: "holds",
+      decidedBy: "one term",
+      trackedFields: yes.fields,
+      ...(notTested && { notTested }),
+    };
+  });
+  const { states, transitions, calls } = yes;
+  const counts = { states, transitions, generated: transitions, localStates: states, reducerCalls: calls };
+  const about = { algorithm: model.protocol.name, scenario, parameters };
+  return { ...emptySearch, ...about, ...counts, isOneTerm: true, stopped: null, exhaustive: true, verdicts };
+}

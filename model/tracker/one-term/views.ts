@@ -1,0 +1,97 @@
+/** What a claim about one process sees, and its predicate as a callee. */
+import type { Claim } from "../../../spec/claim.ts";
+import { said } from "../../checker/util/errors.ts";
+import type { Call } from "../calls.ts";
+import type { TrackedCopy } from "../copy/tracked-copy.ts";
+import { giveUp } from "../learner.ts";
+import { elsewhere, roots } from "../places.ts";
+import type { Process } from "./functions.ts";
+import type { Callee } from "./paths.ts";
+import type { Shapes } from "./shapes.ts";
+
+/** The parts of a view that can have terms. A process that is `gone` is down for good. */
+const partsOfViews = {
+  up: ["state", "leadership"],
+  waiting: ["state"],
+  down: ["durable", "state"],
+  gone: [],
+} as const;
+
+export type Status = "up" | "waiting" | "down" | "gone";
+
+/** Brings a part of a view into the realm of a call. */
+type Enter = (value: unknown, part: "cluster" | "state" | "leadership" | "durable") => unknown;
+
+/**
+ * The predicate for one view, or for the two views of a step. It gets the parts of all, in their order, and answers whether
+ * the claim is kept.
+ */
+export function describePredicate(
+  claim: Claim,
+  statuses: readonly Status[],
+  { cluster }: Process,
+  { copy, shapes }: { readonly copy: TrackedCopy; readonly shapes: Shapes },
+): Callee {
+  const listArguments = (
+    given: readonly unknown[],
+    enter: Enter,
+    makeList = (all: readonly unknown[]): unknown => all,
+  ) => {
+    const common = { process: cluster.self, cluster: enter(cluster, "cluster") };
+    const left = [...given];
+    const views = statuses.map((status) => {
+      const parts = Object.fromEntries(partsOfViews[status].map((part) => [part, enter(left.shift(), part)]));
+      const leadership = status === "up" ? {} : { leadership: enter(Object.freeze({ leader: null }), "leadership") };
+      return hide({ ...common, ...leadership, ...parts, status: status === "gone" ? "down" : status }, ["inbox"]);
+    });
+    if (views.length === 1) return [{ processes: makeList(views) }];
+    return [...views, hide({}, partsOfWorlds), hide({}, ["event", "effects"])];
+  };
+  const call: Callee["call"] = (given) => {
+    const answer = askReally(
+      claim,
+      listArguments(given, (value) => value),
+    );
+    const tracked: Call = {
+      kind: "claim",
+      name: "a claim",
+      answer,
+      repeat({ decode, findTwin }, border) {
+        const enter: Enter = (value, part) =>
+          part === "state" ? decode(border.enter(value, roots.state)) : border.enter(value, roots[part]);
+        return border.leave(findTwin(claim.holds)!(...listArguments(given, enter, border.makeList)), elsewhere);
+      },
+    };
+    const uses = copy.check(tracked, shapes.epochs);
+    if (uses.obstacle !== null) throw giveUp(copy.describe(tracked, shapes.epochs, uses));
+    if (uses.hasComparedObjects) throw giveUp("the claim compares two stored objects by identity");
+    if (copy.findChangedVariable() !== undefined) throw giveUp("the claim changes a variable");
+    const { shape } = shapes.split(answer === (claim.kind !== "never"), elsewhere);
+    return { terms: uses.epochs, tests: uses.tests, answer: [{ shape, terms: [] }] };
+  };
+  return { trees: new Map(), call };
+}
+
+const partsOfWorlds = ["processes", "history", "faults", "partitioned", "failedLinks", "isolated"];
+
+/** Adds parts that throw when they are read. The tracker notices if the predicate catches that. */
+function hide(visible: object, parts: readonly string[]): object {
+  for (const part of parts) {
+    const get = (): never => {
+      throw new Error(`it reads ${part}`);
+    };
+    Object.defineProperty(visible, part, { get, enumerable: true });
+  }
+  return visible;
+}
+
+function askReally(claim: Claim, given: readonly unknown[]): boolean {
+  let answer: unknown;
+  try {
+    answer = Reflect.apply(claim.holds, claim, given);
+  } catch (error) {
+    throw giveUp(`the claim is not about one process alone (${said(error)})`);
+  }
+  if (typeof answer !== "boolean") throw giveUp("the claim gives no boolean");
+  return answer;
+}
