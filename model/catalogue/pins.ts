@@ -43,6 +43,9 @@ export const requestsFile: string = join(packageRoot(), "model/catalogue/request
 /** The file of {@link heldInAllEpochs}. */
 export const allEpochsFile: string = join(packageRoot(), "model/catalogue/all-epochs.json");
 
+/** The file of {@link heldByOneTerm}. */
+export const oneTermFile: string = join(packageRoot(), "model/catalogue/one-term.json");
+
 /** The counts and verdicts of each entry, by its id. */
 export const pinned: Readonly<Record<string, Pin>> = JSON.parse(readFileSync(pinnedFile, "utf8"));
 
@@ -57,12 +60,15 @@ export const heldInAllEpochs: Readonly<Record<string, readonly string[]>> = JSON
   readFileSync(allEpochsFile, "utf8"),
 );
 
+/** The same for the search for one term. */
+const heldByOneTerm: Readonly<Record<string, readonly string[]>> = JSON.parse(readFileSync(oneTermFile, "utf8"));
+
 /** The verdict that a page shows for a claim. */
 export function findVerdict(id: string, claim: string): string {
   if (needsRequest(id, claim)) return "violated";
   const verdict = findBoundedVerdict(id, claim);
-  const isLifted = verdict.startsWith("holds within bounds") && heldInAllEpochs[id]?.includes(claim) === true;
-  return isLifted ? "holds" : verdict;
+  const isLifted = [heldInAllEpochs, heldByOneTerm].some((held) => held[id]?.includes(claim));
+  return isLifted && verdict.startsWith("holds within bounds") ? "holds" : verdict;
 }
 
 /** Whether a claim is violated in a cell only with a request. */

@@ -1,5 +1,5 @@
 /** Whether a cell that is not recorded recovers. `check --recovers` takes the same steps. */
-import { isLiveness } from "../../spec/claim.ts";
+import { isClaimed, isLiveness } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { isSteppingDown, needsLongWalks } from "../catalogue/leaders.ts";
@@ -11,8 +11,15 @@ import {
   stayingIn,
   steppingDownClaimsFor,
 } from "../catalogue/recoveries.ts";
-import { asFoundFor, type EpochGraphs, isPartOf } from "../checker/decide/index.ts";
-import type { ClaimResult, Decision, Limits, Progress } from "../checker/index.ts";
+import { asFoundFor, type EpochGraphs, isPartOf, measureEffort } from "../checker/decide/index.ts";
+import {
+  type ClaimResult,
+  circumstances,
+  type DecideOptions,
+  type Decision,
+  type Limits,
+  type Progress,
+} from "../checker/index.ts";
 import { decideWithAcceptance, listStandIns } from "./accepted-leader.ts";
 import { asExplored } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
@@ -35,9 +42,28 @@ export function* decideRecoveryOf(
   };
   // Further loops would not change the cell, but they could violate a claim of the protocol.
   const worst = entry.own?.claims.some(isLiveness) ? undefined : oneCanLeadAgain().name;
-  const options = { ...usual, staysAfter: true, testsBounds: true, worst, recorded, reportsLongRun: needsLongWalks };
+  const effort = isOnlyHunted(entry, usual) ? "hunt" : usual.effort!;
+  const options = {
+    ...usual,
+    effort,
+    staysAfter: true,
+    testsBounds: true,
+    worst,
+    recorded,
+    reportsLongRun: needsLongWalks,
+  };
   const question = { model, scenario, options, refused: steppingDownClaimsFor(entry), bounds: {} };
   return readEvidence(entry, yield* decideWithAcceptance(question));
+}
+
+/**
+ * Without timing, the searches for recovery take much of a table's time, and hardly ever end. They still run for a promise,
+ * for a page, for an expected table, and with more than the usual effort.
+ */
+function isOnlyHunted({ scenario, own, recorded }: Entry, options: DecideOptions): boolean {
+  const isPromised = own?.claims.some((claim) => isLiveness(claim) && isClaimed(claim, circumstances(scenario, own)));
+  const isWanted = isPromised || recorded !== undefined || options.fitted !== undefined || measureEffort(options) > 1;
+  return scenario.timing === "asynchronous" && !isWanted;
 }
 
 /** Tells the graphs of an entry which claims recovery will ask for, if it does so in the same scenario. */

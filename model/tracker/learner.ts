@@ -81,8 +81,8 @@ export class Learner {
   }
 
   /** @throws InputError if the calls so far have left something in a variable of the module */
-  checkVariables(): void {
-    const variable = this.#copy.findChangedVariable();
+  checkVariables(isQuick = false): void {
+    const variable = this.#copy.findChangedVariable(isQuick);
     if (variable !== undefined) throw giveUp(`the variable \`${variable}\` is no part of a state, but calls change it`);
   }
 }

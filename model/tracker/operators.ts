@@ -188,9 +188,9 @@ function divide(form: Form, operator: "/" | "%", divisor: number): Sum | null {
     currentUses().noteObstacle(problems.size, place, { wish: wishMultiple(form, divisor) });
     return null;
   }
-  // The remainder of a negative number is negative.
+  // The remainder of a negative number is negative. Within one period, that happens only in the epoch 0.
+  if (operator === "%" && offset < -period) return null;
   if (operator === "%" && offset < 0) noteBorder(form, "<", 0);
-  if (operator === "%" && (form.value as number) < 0) return null;
   return { plus, minus, period: period / divisor, offset: offset / divisor };
 }
 

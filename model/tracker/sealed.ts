@@ -102,7 +102,7 @@ export class Uses {
   readonly epochs: number[] = [];
   /** In their order. Any epochs that pass the same tests take the same path. */
   readonly tests: Test[] = [];
-  /** Whether the user's code has asked if two objects of its input are one. The copy has made each anew. */
+  /** Whether the user's code has asked if two equal objects of its input are one: see `copy/identity.ts`. */
   hasComparedObjects = false;
   /** The first one. */
   obstacle: Obstacle | null = null;

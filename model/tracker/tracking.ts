@@ -77,6 +77,10 @@ export class FollowedSearch implements Tracking {
     return this.#learner.fields;
   }
 
+  get period(): number {
+    return this.#settled.places.epochs.get(roots.epoch)!;
+  }
+
   /** Only its author knows that a history variable may forget old epochs. Any other keeps all, which needs the epoch 0 pinned. */
   adapt(claim: Claim): Claim {
     const { history } = claim;

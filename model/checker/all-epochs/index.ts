@@ -13,6 +13,7 @@
  * | `latest-leaders.ts` | stand-ins for the claims that remember every leader |
  * | `lengths.ts` | lists that keep getting longer |
  * | `tracker.ts` | what takes the place of a declaration of epochs |
+ * | `declare.ts` | the same for the searches that find loops |
  * | `one-term.ts` | the way to the other search for all terms, which needs no timing |
  *
  * This file chooses the claims that fit. If one fails a test, the search begins again without it. If the declared
@@ -46,8 +47,16 @@ import { findStandIn } from "./latest-leaders.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
 import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
+export { withTrackedEpochs } from "./declare.ts";
 export { mostListEntries } from "./lengths.ts";
-export { findOneTerm, type OneTermAnswer, type OneTermSearch, type OneTermYes, withOneTerm } from "./one-term.ts";
+export {
+  findOneTerm,
+  keepsDisks,
+  type OneTermAnswer,
+  type OneTermSearch,
+  type OneTermYes,
+  withOneTerm,
+} from "./one-term.ts";
 export { type Examination, type Setting, type Tracker, withTracker } from "./tracker.ts";
 export { type Findings, findTracker, type Tracking };
 

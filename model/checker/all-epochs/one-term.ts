@@ -2,6 +2,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
+import { hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import type { Setting } from "./tracker.ts";
 
@@ -24,6 +25,11 @@ export type OneTermAnswer = OneTermYes | { readonly obstacle: string } | null;
  * @param mostWork - in counted milliseconds
  */
 export type OneTermSearch = (setting: Setting, claim: Claim, mostWork: number) => Generator<Progress, OneTermAnswer>;
+
+/** Whether a yes covers the faults of a scenario. A process that loses its disk or a write may vote twice. */
+export function keepsDisks(scenario: Scenario): boolean {
+  return !hazards(scenario).some((hazard) => hazard === "amnesia" || hazard === "lost write");
+}
 
 const searchKey = Symbol("search for one term");
 

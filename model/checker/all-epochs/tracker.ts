@@ -44,6 +44,8 @@ export interface Tracking {
   readonly model: Model;
   /** The names of the fields that hold epochs. */
   readonly fields: readonly string[];
+  /** That of the epochs of leaderships. The functions of {@link model} count in whole periods. */
+  readonly period: number;
   /** A claim whose history variable can be shifted and renamed. */
   adapt(claim: Claim): Claim;
   /** Fixes what {@link model} declares until the next call. Returns the gaps that a search for these claims needs. */

@@ -12,9 +12,10 @@ import { type Limits, usualMostStates } from "../state-space/limits.ts";
  * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
  * - `glance`: the same, but no search goes beyond it
  * - `early`: only the hunt and a few seconds breadth first, to report a common bug before a table is begun
+ * - `hunt`: only the first levels and the hunt, for a question that searches hardly ever answer
  * - `page`: only the fitted search of a built-in algorithm, and the tests of its bounds
  */
-export type Effort = "check" | "cell" | "glance" | "early" | "page";
+export type Effort = "check" | "cell" | "glance" | "early" | "hunt" | "page";
 
 export interface Budget {
   /** The states of the first search, and of one in a scenario that no verdict needs. */

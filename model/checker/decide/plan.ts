@@ -81,6 +81,10 @@ const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
     [huntBriefly, "once"],
     [searchFurther, "once"],
   ],
+  hunt: [
+    [searchFirstLevels, "once"],
+    [huntBriefly, "once"],
+  ],
   page: [
     [searchFitted, "once"],
     [searchFirstState, "once"],

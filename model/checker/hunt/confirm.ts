@@ -2,12 +2,14 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
+import { isTracked, withTrackedEpochs } from "../all-epochs/index.ts";
 import { catchExceptions, hideException, isException, noStepThrows } from "../explore/exception.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Verdict } from "../explore/result.ts";
 import { type Retaken, type RetakeOptions, retake, retakeWithPredicates } from "../explore/retake.ts";
 import { allowShortcut } from "../reduction/epochs/allowed.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { findEnd } from "../simulate/simulation.ts";
@@ -93,23 +95,52 @@ export function* confirmLoop(
   const scenario = calmPrefix === null ? candidate.scenario : calm;
   const prefix = (calmPrefix ?? replay(model, scenario, candidate.schedule))?.trace;
   if (prefix === undefined) return "none";
-  const rooted = withRoot(model, (space) => findEnd(space, prefix));
-  const shortcuts = (["relative epochs", "merged gaps"] as const).flatMap(
-    (shortcut) => allowShortcut(shortcut, model, scenario, [claim])?.options ?? [],
-  );
-  for (const way of [...shortcuts, {}]) {
+  const given = { ...options, parameters: prefix.parameters };
+  const search = (one: Model, ways: readonly ExploreOptions[]): Generator<Progress, Loop | "none" | "unknown"> =>
+    searchFromEnd(
+      { ...candidate, model: one },
+      claim,
+      { scenario, prefix },
+      ways.map((way) => ({ ...given, ...way })),
+    );
+  const listShortcuts = (one: Model): readonly ExploreOptions[] =>
+    (["relative epochs", "merged gaps"] as const).flatMap(
+      (way) => allowShortcut(way, one, scenario, [claim])?.options ?? [],
+    );
+  const found = yield* search(model, [...listShortcuts(model), {}]);
+  if (found !== "unknown" || !isTracked(model) || options.signal?.aborted === true) return found;
+  const configurations = configurationsOf(model, scenario.nodes, prefix.parameters);
+  const setting = { model, scenario, parameters: prefix.parameters, configurations };
+  // The tracker follows the claim, so that needs no mark.
+  const unmarked = (way: ExploreOptions): ExploreOptions => ({ ...way, needsMark: false });
+  try {
+    return (yield* withTrackedEpochs(setting, (one) => search(one, listShortcuts(one).map(unmarked)))) ?? "unknown";
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return "unknown";
+  }
+}
+
+/** Tries one way after another, until one has an answer. Yields progress. */
+function* searchFromEnd(
+  candidate: Candidate,
+  claim: LivenessClaim,
+  { scenario, prefix }: { readonly scenario: Scenario; readonly prefix: Trace },
+  ways: readonly ExploreOptions[],
+): Generator<Progress, Loop | "none" | "unknown"> {
+  const rooted = withRoot(candidate.model, (space) => findEnd(space, prefix));
+  for (const way of ways) {
     try {
-      const all = { ...limits, ...options, ...way, parameters: prefix.parameters };
-      const [found] = (yield* exploring(rooted, scenario, all)).verdicts;
-      if (options.signal?.aborted === true) return "unknown";
+      const [found] = (yield* exploring(rooted, scenario, { ...limits, ...way })).verdicts;
+      if (way.signal?.aborted === true) return "unknown";
       // What came before the end of the run may still wait for its answer.
       const forgetsPast = claim.kind === "eventually" || claim.kind === "leadsTo";
       if (found!.verdict === "holds") return forgetsPast ? "unknown" : "none";
-      const trace = found!.trace && appendLoop({ ...candidate, model }, claim, found!.trace);
+      const trace = found!.trace && appendLoop(candidate, claim, found!.trace);
       if (trace) return { trace, liveness: found!.liveness! };
     } catch (error) {
-      // This way does not suit the model.
-      if (!(error instanceof InputError)) throw error;
+      // Unless a tracker wants to begin again, this way does not suit the model.
+      if (!(error instanceof InputError) || error.code.startsWith("tracker")) throw error;
     }
   }
   return "unknown";

@@ -71,6 +71,16 @@ export function withRoot<V extends Vocabulary>(model: Model<V>, root: Root<V>): 
   return Object.create(model, { [rootKey]: { value: root }, symmetry: { value: undefined } }) as Model<V>;
 }
 
+/** Gets each new state space, and the predicates that it evaluates. */
+type SpaceWatcher<V extends Vocabulary> = (space: StateSpace<V>, predicates: readonly Claim<V>[]) => void;
+
+const watcherKey = Symbol("watches state spaces");
+
+/** A model that shows all its state spaces to a function, before they have a state. */
+export function watchSpaces<V extends Vocabulary>(model: Model<V>, watcher: SpaceWatcher<V>): Model<V> {
+  return Object.create(model, { [watcherKey]: { value: watcher } }) as Model<V>;
+}
+
 /** Whether the runs of a model begin at the state of {@link withRoot}. */
 export function hasRoot(model: object): boolean {
   return rootKey in model;
@@ -167,6 +177,7 @@ export class StateSpace<V extends Vocabulary> {
     this.#mostInFlight = scenario.bounds["inflight"] ?? Number.POSITIVE_INFINITY;
     this.#mostSpread = scenario.bounds["spread"] ?? Number.POSITIVE_INFINITY;
     this.isBoundedTogether = Math.min(this.#mostInFlight, this.#mostSpread) !== Number.POSITIVE_INFINITY;
+    (Reflect.get(model, watcherKey) as SpaceWatcher<V> | undefined)?.(this, claims);
     this.root = (model as Rooted<V>)[rootKey]?.(this) ?? null;
   }
 

@@ -2,8 +2,12 @@
 
 import { dirname, relative, resolve } from "node:path";
 import { livenessKinds } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
 import { describeChange } from "../../catalogue/earlier/index.ts";
+import { isTracked, withTrackedEpochs } from "../../checker/all-epochs/index.ts";
+import { finish } from "../../checker/explore/explore.ts";
 import { InputError, withWitnesses } from "../../checker/index.ts";
+import { configurationsOf } from "../../checker/semantics/check-model.ts";
 import { mostBytes } from "../../output/input/limits.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
@@ -21,7 +25,7 @@ import {
   traceLines,
 } from "../../output/trace/lines.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
-import { opened } from "../../output/trace/verify-file.ts";
+import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
 import { readText } from "../input/read-text.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
@@ -103,16 +107,32 @@ export async function openedTrace(
   const { terminal } = context;
   const absolute = resolve(terminal.directory, path);
   const stored = readTrace(readText({ path, absolute, ...traceFiles }), path);
-  const subject = await subjectOf(name ?? modelFrom(stored, absolute, terminal), context).catch((error: unknown) => {
-    if (name === undefined && error instanceof InputError) error.message = `${path}, “model”: ${error.message}`;
-    throw error;
-  });
+  const rises = (stored.trace.epochsRise ?? stored.trace.saturation) !== undefined;
+  const subject = await subjectOf(name ?? modelFrom(stored, absolute, terminal), context, rises).catch(
+    (error: unknown) => {
+      if (name === undefined && error instanceof InputError) error.message = `${path}, “model”: ${error.message}`;
+      throw error;
+    },
+  );
   // A trace of `check --recovers` is about a claim that the model itself may not have.
   const { model } = await withFurtherClaims(withRecoveryClaims(subject), stored.claims);
   const file = translateTrace(stored, model);
   const claim = withWitnesses(model.claims).find((one) => one.name === file.claim && one.kind === file.kind);
   const title = nameClaim(claim ?? { name: file.claim, kind: file.kind });
-  return { file, subject, title, ...(subject.isBuiltIn ? openBuiltInTrace : opened)(file, model, path) };
+  return { file, subject, title, ...(subject.isBuiltIn ? openBuiltInTrace : openOwnTrace)(file, model, path) };
+}
+
+/** If a model declares no epochs, its tracker confirms that a loop goes on while they rise. */
+function openOwnTrace(file: TraceFile, model: Model, path: string): OpenedTrace {
+  const plain = opened(file, model, path);
+  if (plain.difference === null || !isTracked(model)) return plain;
+  const { scenario, parameters } = file;
+  const setting = { model, scenario, parameters, configurations: configurationsOf(model, scenario.nodes, parameters) };
+  // biome-ignore lint/correctness/useYield: a replay has no progress.
+  const open = function* (declared: Model): Generator<never, OpenedTrace> {
+    return opened(file, declared, path);
+  };
+  return finish(withTrackedEpochs(setting, open)) ?? plain;
 }
 
 const traceFiles = {

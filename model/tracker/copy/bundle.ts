@@ -17,6 +17,8 @@ export interface Bundle {
 export interface Module {
   /** An absolute path. */
   readonly file: string;
+  /** The export that is the model; by default the whole module. */
+  readonly exported?: string;
   /** Messages name files relative to this. */
   readonly directory: string;
   /** The options of `tsconfig.json` for the module and all its imports, with absolute paths. */
@@ -37,10 +39,18 @@ export const namesOfModules: readonly string[] = [
   "importMeta",
 ];
 
+/** Whether a source belongs to a package. The helpers of this one do so wherever it lies. */
+export function isOfLibrary(file: string): boolean {
+  const ours = ["spec", "dist"].map((folder) => join(packageRoot(), folder, sep));
+  const inPackage = file.startsWith(packageRoot() + sep) ? file.slice(packageRoot().length) : file;
+  return inPackage.split(sep).includes("node_modules") || ours.some((folder) => file.startsWith(folder));
+}
+
 /** @throws if esbuild cannot bundle the module, for example for an `await` at its top level */
-export async function bundleModule({ file, directory, compilerOptions, offered }: Module): Promise<Bundle> {
+export async function bundleModule({ file, exported, directory, compilerOptions, offered }: Module): Promise<Bundle> {
+  const contents = `export { ${exported} as default } from ${JSON.stringify(file)};`;
   const { outputFiles, metafile } = await build({
-    entryPoints: [file],
+    ...(exported === undefined ? { entryPoints: [file] } : { stdin: { contents, resolveDir: directory } }),
     absWorkingDir: directory,
     outfile: "tracked.js",
     write: false,

@@ -4,9 +4,9 @@ import { walk } from "estree-walker";
 import type MagicString from "magic-string";
 
 /** Says whether a node of a bundle comes from a library. esbuild begins each file with a comment that has its path. */
-export function findLibraries(code: string): (node: t.Node) => boolean {
-  const files = [...code.matchAll(/^ {2}\/\/ (.+)$/gm)];
-  return ({ start }) => /(^|\/)node_modules\//.test(files.findLast(({ index }) => index < start!)?.[1] ?? "");
+export function findLibraries(code: string, isLibrary: (path: string) => boolean): (node: t.Node) => boolean {
+  const files = [...code.matchAll(/^ {2}\/\/ (.+)$/gm)].map(({ index, 1: path }) => [index, isLibrary(path!)] as const);
+  return ({ start }) => files.findLast(([index]) => index < start!)?.[1] ?? false;
 }
 
 /**

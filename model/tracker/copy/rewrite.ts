@@ -36,11 +36,15 @@ import { findLibraries, nameVariables } from "./name-variables.ts";
 /** The name of the runtime in the rewritten script. */
 export const runtimeName = "$interregnum";
 
-/** The rewritten script, which also knows where its parts came from. */
-export function rewrite(code: string): MagicString {
+/**
+ * The rewritten script, which also knows where its parts came from.
+ *
+ * @param isLibrary - gets the path of a source, as the bundle names it
+ */
+export function rewrite(code: string, isLibrary: (path: string) => boolean = () => false): MagicString {
   const script = new MagicString(code);
   const { program } = parse(code, { createParenthesizedExpressions: true, attachComment: false });
-  const isOfLibrary = findLibraries(code);
+  const isOfLibrary = findLibraries(code, isLibrary);
   walk(program as never, {
     leave(node: unknown, parent: unknown) {
       rewriteNode(script, node as t.Node, parent as t.Node | null, isOfLibrary);

@@ -1,11 +1,11 @@
 /** What the rewritten script calls. `rewrite.ts` says where. */
-import { compare, compute, operators, testTruth } from "../operators.ts";
-import { currentUses, isSealed, noteObstacle, peek, unseal } from "../sealed.ts";
+import { compute, operators, testTruth } from "../operators.ts";
+import { isSealed, noteObstacle, peek, unseal } from "../sealed.ts";
 import { joinTexts, toText } from "../texts.ts";
 import { keepNumber } from "./followed.ts";
+import { areIdentical } from "./identity.ts";
 import type { Realm } from "./realm.ts";
 import { isInstance } from "./returned.ts";
-import type { Variables } from "./variables.ts";
 
 export function createRuntime({ globals, guardClass, variables }: Realm): object {
   return {
@@ -30,18 +30,6 @@ export function createRuntime({ globals, guardClass, variables }: Realm): object
     noteCatch: () => noteObstacle("catches an exception, which the checker does not follow"),
     cloneByJson: (value: unknown) => cloneByJson(globals.JSON, value),
   };
-}
-
-/** The checker gives a function frozen copies. So it cannot tell which objects are one in a host. */
-function areIdentical(variables: Variables, left: unknown, right: unknown): boolean {
-  const isStored = (one: unknown): boolean =>
-    typeof one === "object" && one !== null && !isSealed(one) && !variables.has(one) && Object.isFrozen(one);
-  if (typeof left === "object" && typeof right === "object" && left !== right) {
-    if ((isStored(left) && variables.has(right)) || (isStored(right) && variables.has(left)))
-      noteObstacle("compares a stored object with a constant by identity, which the checker does not follow");
-    currentUses().hasComparedObjects ||= isStored(left) && isStored(right);
-  }
-  return compare("===", left, right);
 }
 
 /** The value after `++` or `--`. With 0, it is the value before, as a number. */

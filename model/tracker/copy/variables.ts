@@ -16,16 +16,27 @@ import { types } from "node:util";
 /** Reads the variables of one function, by their names. */
 export type Readers = Readonly<Record<string, () => unknown>>;
 
+/** An object after loading. */
+interface Description {
+  readonly object: object;
+  /** The first variable that leads to it. */
+  readonly name: string;
+  /** All its keys and values. */
+  readonly parts: readonly unknown[];
+  /** The values of its enumerable fields, which are ten times as quick to read; `null` if it has getters or entries. */
+  readonly values: readonly unknown[] | null;
+}
+
 export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
   /** By variable: its value after loading. */
   #values: readonly unknown[] = [];
-  /** All that the variables have led to then, with the first variable that has it, and its keys and values. */
-  readonly #objects = new Map<unknown, { readonly name: string; readonly parts: readonly unknown[] }>();
+  /** All that the variables have led to then. */
+  readonly #objects = new Map<unknown, Description>();
   /** Those that can change. */
-  #open: readonly object[] = [];
+  #open: readonly Description[] = [];
 
   add(readers: Readers): void {
     this.#readers.push(...Object.entries(readers));
@@ -46,24 +57,37 @@ export class Variables {
       for (const part of reached) {
         if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
         const parts = listParts(part as object);
-        this.#objects.set(part, { name, parts });
+        this.#objects.set(part, { object: part as object, name, parts, values: listPlainValues(part as object) });
         for (const inner of parts) reached.push(inner);
       }
     }
-    const canChange = (one: object): boolean => !Object.isFrozen(one) || types.isMap(one) || types.isSet(one);
-    this.#open = ([...this.#objects.keys()] as object[]).filter(canChange);
+    this.#open = [...this.#objects.values()].filter(({ object }) => !Object.isFrozen(object) || hasEntries(object));
   }
 
-  /** The name of a variable that has changed since the module was loaded; `undefined` if none has. */
-  findChanged(): string | undefined {
+  /**
+   * The name of a variable that has changed since the module was loaded; `undefined` if none has.
+   *
+   * @param isQuick - whether hidden fields and the names of fields are left out, for a check after each call
+   */
+  findChanged(isQuick = false): string | undefined {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
-    const hasChanged = (object: object): boolean => {
-      const before = this.#objects.get(object)!.parts;
-      const now = listParts(object);
-      return now.length !== before.length || now.some((part, i) => !Object.is(part, before[i]));
-    };
-    return assigned?.[0] ?? this.#objects.get(this.#open.find(hasChanged))?.name;
+    const hasChanged = ({ object, parts, values }: Description): boolean =>
+      isQuick && values !== null ? differ(Object.values(object), values) : differ(listParts(object), parts);
+    return assigned?.[0] ?? this.#open.find(hasChanged)?.name;
   }
+}
+
+function differ(one: readonly unknown[], other: readonly unknown[]): boolean {
+  return one.length !== other.length || one.some((part, i) => !Object.is(part, other[i]));
+}
+
+function hasEntries(object: object): boolean {
+  return types.isMap(object) || types.isSet(object);
+}
+
+function listPlainValues(object: object): readonly unknown[] | null {
+  const hasGetter = Object.values(Object.getOwnPropertyDescriptors(object)).some(({ get }) => get !== undefined);
+  return hasGetter || hasEntries(object) || types.isRegExp(object) ? null : Object.values(object);
 }
 
 /** A function may have returned before it has set a variable. */

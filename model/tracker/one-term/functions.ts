@@ -60,6 +60,7 @@ export class Functions {
       for (const repeat of this.#repeats) repeat();
     }
     this.confirmPlaces();
+    this.#learner.checkVariables();
   }
 
   /** @throws InputError if the values so far have shown further terms, or have no end */
@@ -99,7 +100,7 @@ export class Functions {
     if (typeof uses === "string") throw giveUp(uses);
     if (uses.hasComparedObjects) throw giveUp(`the function ${name} compares two stored objects by identity`);
     // A later call might set the variable back.
-    this.#learner.checkVariables();
+    this.#learner.checkVariables(true);
     const coded = codes.get(uses)!;
     const answer = coded.parts.map((part, i): Symbolic => {
       const { shape, terms } = this.shapes.split(part, findPlaceOfPart(name, i));

@@ -45,7 +45,7 @@ import { listRanges, Ranks } from "./ranks.ts";
 import { Task } from "./task.ts";
 
 /** The counted milliseconds for a real call, for following a function with ranks, and for a step that is known. */
-const work = { ofSample: 0.3, ofRanks: 0.02, ofStep: 0.002 } as const;
+const work = { ofSample: 0.4, ofRanks: 0.04, ofStep: 0.005 } as const;
 
 /** Whether the search may decide a claim. */
 export function suitsOneTerm(claim: Claim): boolean {

@@ -65,7 +65,7 @@ export function describePredicate(
     const uses = copy.check(tracked, shapes.epochs);
     if (uses.obstacle !== null) throw giveUp(copy.describe(tracked, shapes.epochs, uses));
     if (uses.hasComparedObjects) throw giveUp("the claim compares two stored objects by identity");
-    if (copy.findChangedVariable() !== undefined) throw giveUp("the claim changes a variable");
+    if (copy.findChangedVariable(true) !== undefined) throw giveUp("the claim changes a variable");
     const { shape } = shapes.split(answer === (claim.kind !== "never"), elsewhere);
     return { terms: uses.epochs, tests: uses.tests, answer: [{ shape, terms: [] }] };
   };

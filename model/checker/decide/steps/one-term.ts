@@ -1,11 +1,11 @@
 /** The step that asks the search for one term. Its yes answers a claim on every rung with as many processes. */
 import type { Claim } from "../../../../spec/claim.ts";
 import { identifyClaim } from "../../../../spec/titles.ts";
-import { findOneTerm, type OneTermYes } from "../../all-epochs/index.ts";
+import { findOneTerm, keepsDisks, type OneTermYes } from "../../all-epochs/index.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { isClaimedIn, whyNotTested } from "../../explore/tested.ts";
 import { configurationsOf } from "../../semantics/check-model.ts";
-import { hazards, type Scenario } from "../../semantics/scenario.ts";
+import type { Scenario } from "../../semantics/scenario.ts";
 import { addToTally } from "../../semantics/tally.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { hasRoot } from "../../state-space/state-space.ts";
@@ -22,12 +22,14 @@ export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
   const { model, parameters, given, budget, findings, refusals } = inquiry;
   const search = findOneTerm(model);
   const scenario = inquiry.reach(given);
-  if (search === undefined || hasRoot(model) || !isCovered(scenario)) return;
+  // The bounds of a user ask for a search within them.
+  const isBounded = Object.keys(scenario.bounds).length > 0;
+  if (search === undefined || hasRoot(model) || isBounded || !keepsDisks(scenario)) return;
   const configurations = configurationsOf(model, scenario.nodes, parameters);
   const rungs = inquiry.rungs.filter((rung) => rung.scenario.nodes === scenario.nodes);
   const open = new Set(rungs.flatMap((rung) => (rung.isRequired ? inquiry.listOpen(rung) : [])));
   // With timing, the graph for all terms is another way to a yes.
-  const mostWork = scenario.timing === "timely" ? budget.oneTerm / 10 : budget.oneTerm;
+  const mostWork = scenario.timing === "timely" ? budget.oneTerm / 5 : budget.oneTerm;
   const kept = new Map<Claim, OneTermYes>();
   for (const claim of open) {
     const steps = search({ model, scenario, parameters, configurations }, claim, mostWork);
@@ -44,12 +46,6 @@ export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
     const claims = [...kept.keys()].filter((claim) => isAsked(claim, rung, given));
     findings.add({ rung, search: describeYes(inquiry, inquiry.reach(rung), claims, yes), scope: inquiry.scope });
   }
-}
-
-/** A process that loses a write may vote twice. And the bounds of a user ask for a search within them. */
-function isCovered(scenario: Scenario): boolean {
-  const losesDisk = hazards(scenario).some((hazard) => hazard === "amnesia" || hazard === "lost write");
-  return !losesDisk && Object.keys(scenario.bounds).length === 0;
 }
 
 function describeYes(inquiry: Inquiry, scenario: Scenario, claims: readonly Claim[], yes: OneTermYes): Exploration {

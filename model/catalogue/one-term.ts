@@ -1,0 +1,34 @@
+/** Gives a built-in algorithm the search for one term. It needs nothing else of the tracker. */
+import { join } from "node:path";
+import type { Model } from "../../spec/model.ts";
+import { findOneTerm, withOneTerm } from "../checker/all-epochs/index.ts";
+import { packageRoot } from "../package-root.ts";
+import { type AlgorithmName, registry } from "./registry.ts";
+
+/**
+ * The algorithms to which the search says yes. It would spend its time in vain on the others that have epochs:
+ *
+ * - Paxos agrees on the leader of one epoch over any number of ballots, whose order the search forgets.
+ * - Viewstamped Replication and Raft with its log have lists that grow.
+ * - Omni-Paxos, ZooKeeper and the lease over a record have too many terms in one state.
+ */
+export const watchedAlgorithms: readonly string[] = [
+  "token-ring",
+  "stoller",
+  "invitation",
+  "raft",
+  "raft-production",
+  "lease",
+] satisfies AlgorithmName[];
+
+/** @param model - that of the algorithm, maybe with other claims */
+export async function watchBuiltIn(name: string, model: Model): Promise<Model> {
+  if (!watchedAlgorithms.includes(name)) return model;
+  const { trackModel } = await import("../tracker/index.ts");
+  const { model: original, exported } = registry[name]!;
+  // The sources of the algorithms are part of the package.
+  const directory = packageRoot();
+  const file = join(directory, "impl/algorithms", name, "model.ts");
+  const module = { file, exported: exported.model, directory, compilerOptions: {}, offered: /^$/ };
+  return withOneTerm(model, findOneTerm(await trackModel(original, module, () => true))!);
+}
