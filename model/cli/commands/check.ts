@@ -11,7 +11,6 @@ import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { describePartOfCrisis, findMissingFault } from "../../catalogue/missing-fault.ts";
 import { watchBuiltIn } from "../../catalogue/one-term.ts";
-import { suitsAllEpochs } from "../../checker/all-epochs/index.ts";
 import {
   addTrial,
   answering,
@@ -331,9 +330,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   };
   const graphs = new EpochGraphs();
   const tally = { states: 0, hasAllEpochs: false };
-  // With timing, the graph for all epochs decides the same claims and more.
-  const needsOneTerm = subject.isBuiltIn && !(scenario.timing === "timely" && suitsAllEpochs(model, scenario));
-  const whole = needsOneTerm ? await watchBuiltIn(subject.name, model) : model;
+  const whole = subject.isBuiltIn && hasDefaultBounds ? await watchBuiltIn(subject.name, model) : model;
   // The tests of this repository guard the marks of a built-in algorithm, unless it has other parameters.
   const searched = withTally(
     subject.isBuiltIn && Object.keys(given.set).length === 0 ? sharingChecks(whole) : whole,
