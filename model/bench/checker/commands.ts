@@ -102,16 +102,38 @@ export const trackedChecks: readonly MeasuredCommand[] = [
   { name: "npx interregnum check ./raft.ts", preparation: "npx interregnum new raft.ts --from raft" },
 ];
 
-/** Their matrices, each with its goal in seconds of processor time. */
-export const trackedMatrices: readonly (MeasuredCommand & { readonly mostSeconds: number })[] = Object.entries({
-  votes: 32,
-  lease: 49,
-}).map(([name, mostSeconds]) => ({
+const withoutTiming = "--crisis slow-network --claim one-leader-per-epoch";
+
+/** The search for one term, each with its goal in seconds of processor time. Status 3 fails the bench. */
+export const oneTermChecks: readonly (MeasuredCommand & { readonly mostSeconds: number })[] = [
+  ...["votes", "prevote"].map((name) => ({
+    name: `npx interregnum check ${undeclared(name)} ${withoutTiming}`,
+    mostSeconds: 3,
+  })),
+  // It has no such claim of its own.
+  {
+    name: `npx interregnum check ${undeclared("lease")} --crisis slow-network --claim epochs-tell-leaders-apart`,
+    mostSeconds: 3,
+  },
+  ...(
+    [
+      ["raft", "", 3],
+      ["raft", " --nodes 5", 10],
+      ["raft-production", "", 10],
+    ] as const
+  ).map(([algorithm, size, mostSeconds]) => ({
+    name: `npx interregnum check ./${algorithm}.ts ${withoutTiming}${size}`,
+    preparation: `npx interregnum new ${algorithm}.ts --from ${algorithm}`,
+    mostSeconds,
+  })),
+];
+
+/** The matrices of two of them. Status 3 fails the bench. */
+export const trackedMatrices: readonly MeasuredCommand[] = ["votes", "lease"].map((name) => ({
   name: `npx interregnum matrix ${undeclared(name)}`,
   words: "nothing",
   isLong: true,
   countsCells: true,
-  mostSeconds,
 }));
 
 /** The search for all terms must not delay a counterexample. */
@@ -143,6 +165,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
   ...ownMatrices,
   ...trackedChecks,
+  ...oneTermChecks,
   ...trackedMatrices,
   trackedBug,
   {
@@ -251,7 +274,7 @@ export function runCommand(name: string, root: string = packageRoot(), cwd: stri
   });
   const wallSeconds = (performance.now() - begun) / 1000;
   // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
-  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/") || / matrix .*\/undeclared\//.test(name);
+  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/");
   const isValid = status === 0 || status === 1 || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };

@@ -2,6 +2,7 @@
 import {
   etcdCheck,
   inAllTerms,
+  oneTermChecks,
   questions,
   recoveries,
   trackedBug,
@@ -46,9 +47,12 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
     ...[...trackedChecks, trackedBug].map(
       ({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 5],
     ),
-    ...trackedMatrices.flatMap(({ name, mostSeconds }): readonly Goal[] => [
+    ...oneTermChecks.map(
+      ({ name, mostSeconds }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", mostSeconds],
+    ),
+    ...trackedMatrices.flatMap(({ name }): readonly Goal[] => [
       [`\`${name}\`: cells without a bound`, named(commands, name)?.cells?.definite, "at least", 45],
-      [`\`${name}\`: processor s`, seconds(name), "at most", mostSeconds],
+      [`\`${name}\`: elapsed s`, named(commands, name)?.wallSeconds, "at most", 10],
     ]),
     ["`check raft`: processor s", seconds("npx interregnum check raft"), "at most", 5.2],
     ["`--nodes 4`: elapsed s", four?.wallSeconds, "at most", 60],

@@ -23,14 +23,14 @@ import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts"
 import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
-import { watchOneTerm, watchOneTermForAll } from "./steps/one-term.ts";
+import { watchOneTerm, watchOneTermFirst } from "./steps/one-term.ts";
 import { searchRelatively } from "./steps/relative.ts";
 
 /** A step runs once for the whole decision, on each rung that a pass needs, or on all rungs. */
 type Plan = readonly (readonly [step: Step, where: "once" | "required" | "all"])[];
 
 const usualPlan: Plan = [
-  [watchOneTermForAll, "once"],
+  [watchOneTermFirst, "once"],
   [recallAllTerms, "required"],
   // 1. A fixed number of states. Small models end here, with shortest counterexamples.
   [searchFirstLevels, "required"],

@@ -72,7 +72,7 @@ export class Variables {
   findChanged(isQuick = false): string | undefined {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
     const hasChanged = ({ object, parts, values }: Description): boolean =>
-      isQuick && values !== null ? differ(Object.values(object), values) : differ(listParts(object), parts);
+      isQuick && values !== null ? hasOtherValues(object, values) : differ(listParts(object), parts);
     return assigned?.[0] ?? this.#open.find(hasChanged)?.name;
   }
 }
@@ -81,13 +81,23 @@ function differ(one: readonly unknown[], other: readonly unknown[]): boolean {
   return one.length !== other.length || one.some((part, i) => !Object.is(part, other[i]));
 }
 
+/** It runs for each object after each call, so it makes no list. */
+function hasOtherValues(object: object, values: readonly unknown[]): boolean {
+  let count = 0;
+  for (const key in object) if (!Object.is((object as Record<string, unknown>)[key], values[count++])) return true;
+  return count !== values.length;
+}
+
 function hasEntries(object: object): boolean {
   return types.isMap(object) || types.isSet(object);
 }
 
 function listPlainValues(object: object): readonly unknown[] | null {
   const hasGetter = Object.values(Object.getOwnPropertyDescriptors(object)).some(({ get }) => get !== undefined);
-  return hasGetter || hasEntries(object) || types.isRegExp(object) ? null : Object.values(object);
+  if (hasGetter || hasEntries(object) || types.isRegExp(object)) return null;
+  // An object may inherit enumerable fields.
+  const values = Object.values(object);
+  return hasOtherValues(object, values) ? null : values;
 }
 
 /** A function may have returned before it has set a variable. */

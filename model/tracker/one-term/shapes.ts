@@ -26,12 +26,19 @@ export interface Symbolic {
   readonly terms: readonly Term[];
 }
 
+interface Split {
+  readonly shape: Shape;
+  readonly terms: readonly number[];
+}
+
 /** Stores each shape once, for the places that are known when it is made. */
 export class Shapes {
   readonly epochs: Epochs;
   readonly #learner: Learner;
   readonly #watched: ReadonlySet<Place>;
   readonly #known = new Map<string, Shape>();
+  readonly #splits = new Map<string, Split>();
+  readonly #filled = new Map<string, unknown>();
 
   constructor(learner: Learner) {
     this.#learner = learner;
@@ -40,11 +47,17 @@ export class Shapes {
   }
 
   /** @throws InputError if a term is a key */
-  split(value: unknown, root: Place): { readonly shape: Shape; readonly terms: readonly number[] } {
+  split(value: unknown, root: Place): Split {
+    // The order of terms must not depend on the order in which the code has written its keys.
+    const text = canonical(value);
+    const key = root.path + text;
+    return this.#splits.get(key) ?? this.#splits.set(key, this.#splitAnew(frozen(text), root)).get(key)!;
+  }
+
+  #splitAnew(value: unknown, root: Place): Split {
     const terms: number[] = [];
     const isWatched: boolean[] = [];
-    // The order of terms must not depend on the order in which the code has written its keys.
-    const data = shiftEpochs(frozen(canonical(value)), root, this.epochs, (term, place) => {
+    const data = shiftEpochs(value, root, this.epochs, (term, place) => {
       // Two keys would become one if their terms were equal.
       if (place.path.includes("[keys]")) throw giveUp(`“${place.field}” has terms as the keys of a set or a map`);
       terms.push(term);
@@ -60,8 +73,11 @@ export class Shapes {
   }
 
   /** The frozen value with these terms. */
-  fill({ data, place }: Shape, terms: readonly number[]): unknown {
+  fill({ id, data, place }: Shape, terms: readonly number[]): unknown {
+    const key = `${id} ${terms.join()}`;
     let next = 0;
-    return frozen(canonical(shiftEpochs(data, place, this.epochs, () => terms[next++]!)));
+    if (!this.#filled.has(key))
+      this.#filled.set(key, frozen(canonical(shiftEpochs(data, place, this.epochs, () => terms[next++]!))));
+    return this.#filled.get(key);
   }
 }

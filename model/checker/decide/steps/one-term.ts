@@ -13,39 +13,56 @@ import { emptySearch } from "../evidence.ts";
 import type { Inquiry } from "../inquiry.ts";
 import { isAsked } from "../questions.ts";
 
-/** The rows of a table share this search, so it comes before all others. */
-export function* watchOneTermForAll(inquiry: Inquiry): Generator<Progress, void> {
-  if (inquiry.isOneOfMany) yield* watchOneTerm(inquiry);
+/** The counted milliseconds for a first try. Most elections need fewer. */
+const briefWork = 2_500;
+
+/** The rows of a table share this search. And without timing, a quick yes spares all other searches. */
+export function* watchOneTermFirst(inquiry: Inquiry): Generator<Progress, void> {
+  const mostWork = chooseWork(inquiry);
+  if (inquiry.isOneOfMany) yield* watch(inquiry, mostWork);
+  else if (inquiry.given.scenario.timing !== "timely") yield* watch(inquiry, Math.min(briefWork, mostWork));
 }
 
 export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
-  const { model, parameters, given, budget, findings, refusals } = inquiry;
+  const obstacles = yield* watch(inquiry, chooseWork(inquiry));
+  if (inquiry.given.scenario.timing === "timely") return;
+  for (const [claim, obstacle] of obstacles) inquiry.refusals.noteObstacle(obstacle, [claim]);
+}
+
+/** With timing, the graph for all terms is another way to a yes. */
+function chooseWork({ given, budget }: Inquiry): number {
+  return given.scenario.timing === "timely" ? budget.oneTerm / 5 : budget.oneTerm;
+}
+
+/** Adds the yeses to the findings, and returns why other claims have none. */
+function* watch(inquiry: Inquiry, mostWork: number): Generator<Progress, ReadonlyMap<Claim, string>> {
+  const obstacles = new Map<Claim, string>();
+  const { model, parameters, given, findings } = inquiry;
   const search = findOneTerm(model);
   const scenario = inquiry.reach(given);
   // The bounds of a user ask for a search within them.
   const isBounded = Object.keys(scenario.bounds).length > 0;
-  if (search === undefined || hasRoot(model) || isBounded || !keepsDisks(scenario)) return;
+  if (search === undefined || hasRoot(model) || isBounded || !keepsDisks(scenario)) return obstacles;
   const configurations = configurationsOf(model, scenario.nodes, parameters);
   const rungs = inquiry.rungs.filter((rung) => rung.scenario.nodes === scenario.nodes);
   const open = new Set(rungs.flatMap((rung) => (rung.isRequired ? inquiry.listOpen(rung) : [])));
-  // With timing, the graph for all terms is another way to a yes.
-  const mostWork = scenario.timing === "timely" ? budget.oneTerm / 5 : budget.oneTerm;
   const kept = new Map<Claim, OneTermYes>();
   for (const claim of open) {
     const steps = search({ model, scenario, parameters, configurations }, claim, mostWork);
     let next = steps.next();
     for (; next.done !== true && !inquiry.isInterrupted; next = steps.next()) yield next.value;
     if (next.done !== true || next.value === null) continue;
-    if (!("obstacle" in next.value)) kept.set(claim, next.value);
-    else if (scenario.timing !== "timely") refusals.noteObstacle(next.value.obstacle, [claim]);
+    if ("obstacle" in next.value) obstacles.set(claim, next.value.obstacle);
+    else kept.set(claim, next.value);
   }
   const [yes] = kept.values();
-  if (yes === undefined) return;
+  if (yes === undefined) return obstacles;
   addToTally(model, yes.states, true);
   for (const rung of rungs) {
     const claims = [...kept.keys()].filter((claim) => isAsked(claim, rung, given));
     findings.add({ rung, search: describeYes(inquiry, inquiry.reach(rung), claims, yes), scope: inquiry.scope });
   }
+  return obstacles;
 }
 
 function describeYes(inquiry: Inquiry, scenario: Scenario, claims: readonly Claim[], yes: OneTermYes): Exploration {
