@@ -57,13 +57,13 @@ export function* decideRecoveryOf(
 }
 
 /**
- * Without timing, the searches for recovery take much of a table's time, and hardly ever end. They still run for a promise,
+ * On a slow network and with late messages, the searches for recovery take much of a table's time, and hardly ever end. They still run for a promise,
  * for a page, for an expected table, and with more than the usual effort.
  */
 function isOnlyHunted({ scenario, own, recorded }: Entry, options: DecideOptions): boolean {
   const isPromised = own?.claims.some((claim) => isLiveness(claim) && isClaimed(claim, circumstances(scenario, own)));
   const isWanted = isPromised || recorded !== undefined || options.fitted !== undefined || measureEffort(options) > 1;
-  return scenario.timing === "asynchronous" && !isWanted;
+  return (scenario.timing === "asynchronous" || (scenario.lateTicks ?? 0) > 0) && !isWanted;
 }
 
 /** Tells the graphs of an entry which claims recovery will ask for, if it does so in the same scenario. */

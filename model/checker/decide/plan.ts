@@ -82,6 +82,7 @@ const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
     [searchFurther, "once"],
   ],
   hunt: [
+    [recallAllTerms, "required"],
     [searchFirstLevels, "once"],
     [huntBriefly, "once"],
   ],

@@ -75,7 +75,7 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
       if (run.error !== null || run.watch.decided.size + missed.length > 0) {
         yield progress;
         for (const _ of examine(question, field, walk, found)) yield progress;
-        if (found.at(-1)?.kind === "exception") break;
+        if (isFinal(question, found.at(-1))) break;
         fields = fields.filter((one) => narrow(one, found));
       }
       if (moves - yielded < movesAtOnce) continue;
@@ -87,6 +87,10 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
     }
   }
   return found;
+}
+
+function isFinal({ worst }: Hunt, prey: Prey | undefined): boolean {
+  return prey?.kind === "exception" || (prey?.kind === "catch" && prey.claim.name === worst);
 }
 
 function openField({ model, parameters }: Hunt, { scenario, claims, isOptional = false }: Ground): readonly Field[] {
@@ -120,11 +124,13 @@ function* examine(question: Hunt, field: Field, walk: Walk, found: Prey[]): Gene
     if (prey === null) dismiss(claim);
     else found.push(prey);
   }
-  for (const claim of missed) {
+  const isWorst = ({ name }: Claim): number => Number(name === question.worst);
+  for (const claim of missed.toSorted((one, other) => isWorst(other) - isWorst(one))) {
     const prey = yield* pursue(question, walk, claim);
     if (prey === null) dismiss(claim);
     else if (isOptional && prey.kind === "suspect") dismissals.set(claim, mostDismissals);
     else found.push(prey);
+    if (isFinal(question, found.at(-1))) return;
   }
   if (run.error === null) return;
   const exception = yield* explain(question, run);

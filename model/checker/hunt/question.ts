@@ -26,6 +26,8 @@ export interface Hunt extends Pick<Limits, "signal" | "memory"> {
   /** The number of moves of all runs together. */
   readonly moves: number;
   readonly seed: number;
+  /** The name of a claim whose counterexample makes all others needless. */
+  readonly worst?: string | undefined;
 }
 
 /** A run, in a scenario that has it. */

@@ -82,9 +82,9 @@ function* takeRuns(
   if (grounds.length === 0 || most === 0 || hasRoot(model)) return;
   const program = findForeign(model.protocol);
   const cost = program === undefined ? 1 : program.setsState ? costOfAProgram.usual : costOfAProgram.withoutStates;
-  const { signal, memory } = options;
+  const { signal, memory, worst } = options;
   const limits = { moves: Math.ceil(most / cost), ...(signal && { signal }), ...(memory && { memory }) };
-  const found = yield* hunt({ model, parameters, grounds, least: inquiry.reach(given), seed, ...limits });
+  const found = yield* hunt({ model, parameters, grounds, least: inquiry.reach(given), seed, worst, ...limits });
   for (const prey of found) findings.add({ rung: given, search: describePrey(inquiry, prey), scope: "narrow" });
   const caught = found.flatMap((prey) => (prey.kind === "catch" && prey.claim.kind !== "sometimes" ? [prey] : []));
   yield* shorten(inquiry, caught);
