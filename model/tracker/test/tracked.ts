@@ -25,13 +25,22 @@ const findInRepository = (path: string): string => fileURLToPath(new URL(`../../
  *
  * @param isImported - see {@link trackModel}
  */
-export async function trackToy(sketch: Sketch, isImported: (file: string) => boolean = () => true): Promise<Model> {
+export function trackToy(sketch: Sketch, isImported?: (file: string) => boolean): Promise<Model> {
+  return trackText(writeToy(sketch), sketch.files, isImported);
+}
+
+/** The same for any text of a module, with the texts of further files beside it. */
+export async function trackText(
+  text: string,
+  files: Sketch["files"] = {},
+  isImported: (file: string) => boolean = () => true,
+): Promise<Model> {
   const directory = mkdtempSync(join(tmpdir(), "interregnum-tracked-"));
   try {
     const file = join(directory, "election.ts");
     symlinkSync(findInRepository("node_modules"), join(directory, "node_modules"), "junction");
-    writeFileSync(file, writeToy(sketch).replace('"interregnum"', JSON.stringify(findInRepository("spec/index.ts"))));
-    for (const [name, text] of Object.entries(sketch.files ?? {})) writeFileSync(join(directory, name), text);
+    writeFileSync(file, text.replace('"interregnum"', JSON.stringify(findInRepository("spec/index.ts"))));
+    for (const [name, other] of Object.entries(files)) writeFileSync(join(directory, name), other);
     const model = modelIn({ ...(await import(file)) }, file);
     return await trackModel(model, { file, directory, compilerOptions: {}, offered: offeredImports }, isImported);
   } finally {
