@@ -37,9 +37,20 @@ const saturation = "reduction/epochs/saturation.ts";
 const operators = "../tracker/operators.ts";
 const needs = "../tracker/needs.ts";
 const tracking = "../tracker/tracking.ts";
+const learner = "../tracker/learner.ts";
+const results = "../tracker/results.ts";
 const trackedCopy = "../tracker/copy/tracked-copy.ts";
 const rewrite = "../tracker/copy/rewrite.ts";
 const standInsOfCopy = "../tracker/copy/followed.ts";
+const zone = "../tracker/one-term/zone.ts";
+const ranks = "../tracker/one-term/ranks.ts";
+const ownGraphs = "../tracker/one-term/graphs.ts";
+const conflicts = "../tracker/one-term/conflicts.ts";
+const leaders = "../tracker/one-term/leaders.ts";
+const functions = "../tracker/one-term/functions.ts";
+const localClaims = "../tracker/one-term/local-claims.ts";
+const oneProcess = "../tracker/one-term/one-process.ts";
+const oneTermStep = "decide/steps/one-term.ts";
 const search = "search/shown.test.ts";
 const reduction = "reduction/shown.test.ts";
 
@@ -462,12 +473,12 @@ export const shortcuts: readonly Shortcut[] = [
     // A call without an obstacle takes the same path for all epochs that keep the special ones and the small differences.
     test: "../../tracker/test/programs.test.ts",
     weakened: [
-      [operators, "uses.noteReach(Math.abs(one.offset - other.offset), one.place)", "uses.noteReach(0, one.place)"],
-      [operators, "const border = constant - offset;", "const border = constant;"],
+      [operators, "offset: one.offset - other.offset }", "offset: one.offset }"],
+      [operators, "Math.floor((highest - offset) / period)", "Math.floor(highest / period)"],
       [operators, "mirrored[operator] ?? operator", "operator"],
-      [operators, "Math.ceil(Math.abs(border))", "Math.ceil(border)"],
-      [operators, "if (one.isDifference || other.isDifference) noteObstacle", "if (false) noteObstacle"],
-      [operators, "else if (isSubtracted) currentUses().noteSpecial(0, source.place);", ""],
+      [operators, "Math.abs(constant - offset) / period", "(constant - offset) / period"],
+      [operators, "one.minus > 0 || other.minus > 0 || ", ""],
+      [operators, "if (minus === 0) currentUses().noteSpecial(0, place);", ""],
       [rewrite, 'if (node.operator !== "??") rewriteTest(script, node.left);', ""],
     ],
   },
@@ -481,18 +492,18 @@ export const shortcuts: readonly Shortcut[] = [
         "const value = unseal(sealed, problems.conversion);",
         "const { value } = formOf(sealed)!;",
       ],
-      [rewrite, 'surround(script, value, `${runtimeName}.unseal((`, "))");', ";"],
+      [rewrite, "      rewriteSwitch(script, node);", ""],
       [rewrite, "if (readsClass(node, parent))", "if (false)"],
       ["../tracker/copy/realm.ts", "this.#followReturns();", ""],
       [rewrite, "` ${runtimeName}.noteCatch();`", '""'],
-      [standInsOfCopy, "if (!isOrdered(wanted)) return", "if (true) return"],
+      [standInsOfCopy, 'if (!isOrdered(wanted) && (typeof wanted !== "string" || !Array.isArray(self)))', "if (true)"],
       [
         standInsOfCopy,
         "if (isSealed(key)) withSealedKeys.add(collection);",
         "if (false) withSealedKeys.add(collection);",
       ],
       [reduced, "tracked?.pinned ?? -1", "-1"],
-      [tracking, "this.#needs.widest <= widest && ", ""],
+      [tracking, "needs.widest <= widest && ", ""],
     ],
   },
   {
@@ -501,11 +512,11 @@ export const shortcuts: readonly Shortcut[] = [
     test: "../../tracker/test/modules.test.ts",
     weakened: [
       [trackedCopy, "if (!isSame) uses.obstacle", "if (false) uses.obstacle"],
-      [trackedCopy, "if (isDifference) refuse", "if (false) refuse"],
-      [trackedCopy, "else if (offset < 0)", "else if (false)"],
+      [results, "if (minus > 0 || plus === 0) refuse", "if (false) refuse"],
+      [results, "else if (raise < 0)", "else if (false)"],
       ["../tracker/sealed.ts", "form.call !== running", "false"],
       ["../tracker/index.ts", "!isImported(file)", "false"],
-      [tracking, "if (variable !== undefined) throw", "if (false) throw"],
+      [learner, "if (variable !== undefined) throw", "if (false) throw"],
       ["../tracker/copy/bundle.ts", "sideEffects: !found.path.startsWith(compiled)", ""],
     ],
   },
@@ -514,11 +525,11 @@ export const shortcuts: readonly Shortcut[] = [
     // All calls of a transition are followed. Their raises add up, and a term to which one goes back keeps its number.
     test: "../../tracker/test/traps.test.ts",
     weakened: [
-      [trackedCopy, "else uses.raise = Math.max(uses.raise, offset);", ""],
-      [trackedCopy, "uses.special = Math.max(uses.special, number);", ""],
-      [trackedCopy, "else if (!holdsEpochs) refuse", "else if (false) refuse"],
-      ["../tracker/calls.ts", "if (disk >= 0) yield", "if (false) yield"],
-      [tracking, "places.epochs !== this.#epochs || ", ""],
+      [results, "else uses.raise = Math.max(uses.raise, raise);", ""],
+      [results, "uses.special = Math.max(uses.special, epoch);", ""],
+      [results, "else if (period === undefined) refuse", "else if (false) refuse"],
+      ["../tracker/calls.ts", "if (disk >= 0)", "if (false)"],
+      [tracking, "places.epochs !== epochs || ", ""],
     ],
   },
   {
@@ -538,6 +549,85 @@ export const shortcuts: readonly Shortcut[] = [
       [tracking, 'if (obstacle !== null) this.#refuse("tracker-claim", claim, obstacle);', ""],
       [tracking, 'if (obstacle !== null) this.#refuse("tracker-history", claim, obstacle);', ""],
       [tracking, "claims.some(keepsEpochs) ? 0 : -1", "-1"],
+    ],
+  },
+  {
+    name: "tracker: periods",
+    // A number with a period is a multiple of its epoch plus a known offset. So only a divisor of the period gives a remainder.
+    test: "../../tracker/operators.test.ts",
+    weakened: [
+      [operators, "if (period % divisor !== 0) {", "if (false) {"],
+      [operators, "offset: offset * constant }", "offset }"],
+      [operators, "offset: offset / divisor }", "offset }"],
+      [operators, "if (one.period === other.period)", "if (true)"],
+    ],
+  },
+  {
+    name: "tracker: texts",
+    // A text that contains a term stays sealed. It may be passed on, but to read it is an obstacle.
+    test: "../../tracker/test/uses.test.ts",
+    weakened: [
+      ["../tracker/texts.ts", "source === undefined ? text : derive(source, text)", "text"],
+      ["../tracker/texts.ts", "forms.find((form) => form !== undefined)", "forms[0]"],
+    ],
+  },
+  {
+    name: "one term: zones",
+    // Each bound is as tight as the others allow, and the two parts of a zone cover it.
+    test: "../../tracker/one-term/zone.test.ts",
+    weakened: [
+      [zone, "+ bound < 0) return null;", "+ bound <= 0) return null;"],
+      [zone, "-most - 1);", "-most - 2);"],
+    ],
+  },
+  {
+    name: "one term: graphs and conflicts",
+    // The graph of a process has all its runs, as seen from any one term. The cases of a conflict cover all runs.
+    test: "../../tracker/one-term/test/variants.test.ts",
+    weakened: [
+      [ranks, '["below", "T", "above"]', '["below", "T"]'],
+      [ranks, "[term + 1, (sorted[i] ?? Number.POSITIVE_INFINITY) - 1],", "[term + 1, term + 1],"],
+      [ownGraphs, 'go("down", "durable");', ""],
+      [ownGraphs, "target === node && sent.length === 0", "target === node"],
+      [conflicts, "of conflict.entries())", "of conflict.slice(0, 0).entries())"],
+      [conflicts, "done * graph.nodes.length + node.id", "node.id"],
+      [functions, "period * index + (offset % period)", "period * index"],
+    ],
+  },
+  {
+    name: "one term: conditions",
+    // The search gives up unless each call depends on its input alone, and each leader has a term as its epoch.
+    test: "../../tracker/one-term/test/traps.test.ts",
+    weakened: [
+      [functions, "this.#learner.checkVariables();", ""],
+      [functions, "if (uses.hasComparedObjects) throw", "if (false) throw"],
+      [ownGraphs, "${JSON.stringify(timers)}", "${timers}"],
+      [leaders, "some(({ remainder }) => remainder === null)", "some(() => false)"],
+      ["../tracker/one-term/index.ts", "if (model.initialStates !== undefined) throw", "if (false) throw"],
+    ],
+  },
+  {
+    name: "one term: claims",
+    // A claim about one process is asked in each view and each step that a run can have. Its source shows that it is one.
+    test: "../../tracker/one-term/test/claims.test.ts",
+    weakened: [
+      ["../tracker/one-term/paths.ts", "variables[variable]!.offset + offset,", "offset,"],
+      [leaders, 'witnesses === "all" || ', ""],
+      [localClaims, "holds([before]) && holds([gone])", "holds([before])"],
+      [localClaims, "      ...crash(next),\n", ""],
+      [localClaims, 'status !== "starting" || id === 0', 'status !== "starting"'],
+      [oneProcess, "node.params.length > 1 || ", ""],
+      [oneProcess, "!mentions(callback!, name) && ", ""],
+    ],
+  },
+  {
+    name: "one term: scope",
+    // A yes is for one number of processes, and for faults that keep the disk.
+    test: "../../tracker/one-term/test/scope.test.ts",
+    weakened: [
+      [oneTermStep, 'hazard === "amnesia" || ', ""],
+      [oneTermStep, ' || hazard === "lost write"', ""],
+      [oneTermStep, "rung.scenario.nodes === scenario.nodes", "true"],
     ],
   },
   {
