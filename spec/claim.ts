@@ -332,6 +332,8 @@ function predicateOf<Given extends readonly unknown[]>(
     }
     return quantifier === "every";
   };
+  // A changed copy of the claim may have other parts. The checker of any package finds the true ones here.
+  Object.defineProperty(holds, Symbol.for("interregnum.joins"), { value: { quantifier, predicates } });
   return { holds, parts };
 }
 

@@ -57,15 +57,14 @@ export const harmless: Readonly<Record<string, readonly string[]>> = {
   Symbol: words("for keyFor"),
   "Symbol.prototype": words("toString valueOf"),
   WeakMap: [],
-  "WeakMap.prototype": words("delete get has"),
+  "WeakMap.prototype": [],
   WeakSet: [],
-  "WeakSet.prototype": words("delete has"),
+  "WeakSet.prototype": [],
 };
 
 export const guarded: Readonly<Record<string, readonly string[]>> = {
   Object: words("getPrototypeOf setPrototypeOf"),
   Reflect: words("construct getPrototypeOf setPrototypeOf"),
-  "WeakSet.prototype": words("add"),
 };
 
 /** The methods that iterators have since Node 22. */

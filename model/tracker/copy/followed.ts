@@ -5,6 +5,7 @@
 import { compare, compute, round, testTruth } from "../operators.ts";
 import { derive, formOf, isSealed, isSealedText, noteObstacle, peek, unseal } from "../sealed.ts";
 import { writeText } from "../texts.ts";
+import { isConstant, noteIdentity } from "./identity.ts";
 
 export type Native = (this: unknown, ...given: unknown[]) => unknown;
 
@@ -54,6 +55,7 @@ const askAboutInteger: StandIn = (native, self, [value]) => native.call(self, fo
 /** `includes`, `indexOf` or `lastIndexOf`: the original searches a list of the answers to the comparisons. */
 const search: StandIn = (native, self, given) => {
   const [wanted, ...rest] = given;
+  if (Array.isArray(self)) noteIdentity(wanted, self);
   if (!isOrdered(wanted) && (typeof wanted !== "string" || !Array.isArray(self))) return native.apply(self, given);
   const answers = Array.from(self as ArrayLike<unknown>, (item) => compare("===", item, wanted));
   return native.call(answers, true, ...rest);
@@ -83,10 +85,28 @@ const withSealedKeys = new WeakSet<object>();
 const useKey: StandIn = (native, self, [given, ...rest]) => {
   const key = isSealedText(given) ? unseal(given) : given;
   const collection = self as Set<unknown>;
+  noteIdentity(key, collection.keys());
   if (isSealed(key)) withSealedKeys.add(collection);
   const mayEqualOther = isOrdered(key) && withSealedKeys.has(collection);
   const known = mayEqualOther ? [...collection.keys()].find((other) => compare("===", other, key)) : undefined;
   return native.call(self, known ?? key, ...rest);
+};
+
+/** By weak set or map: those of its keys that are constants. It cannot list them itself. */
+const constantKeys = new WeakMap<object, Set<unknown>>();
+
+/** A method of a weak set or map. No number is a key of these. */
+const useWeakKey: StandIn = (native, self, [key, ...rest]) => {
+  if (isConstant(self)) noteObstacle("keeps something in a weak collection, which the checker does not follow");
+  const known = constantKeys.get(self as object) ?? new Set();
+  noteIdentity(key, known);
+  if (isConstant(key)) constantKeys.set(self as object, known.add(key));
+  return native.call(self, /^(has|get|delete)$/.test(native.name) ? key : unseal(key), ...rest);
+};
+
+const isSame: StandIn = (native, self, [one, other]) => {
+  noteIdentity(one, [other]);
+  return isSealed(one) || isSealed(other) ? compare("===", one, other) : native.call(self, one, other);
 };
 
 const join: StandIn = (native, self, given) => {
@@ -139,7 +159,8 @@ export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>
   },
   "Map.prototype": forAll(["delete", "get", "has", "set"], useKey),
   "Set.prototype": forAll(["add", "delete", "has"], useKey),
-  "WeakMap.prototype": { set: (native, self, [key, value]) => native.call(self, unseal(key), value) },
+  "WeakMap.prototype": forAll(["delete", "get", "has", "set"], useWeakKey),
+  "WeakSet.prototype": forAll(["add", "delete", "has"], useWeakKey),
   JSON: { stringify },
   Math: {
     max: pick(">="),
@@ -157,8 +178,7 @@ export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>
     create: (native, self, given) => defineProperties((...all) => guard(native, self, all), self, given),
     defineProperty,
     defineProperties,
-    is: (native, self, [one, other]) =>
-      isSealed(one) || isSealed(other) ? compare("===", one, other) : native.call(self, one, other),
+    is: isSame,
     isFrozen: askAboutInteger,
     freeze: (native, self, [value]) => (isSealed(value) ? value : native.call(self, value)),
   },

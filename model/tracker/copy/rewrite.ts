@@ -63,7 +63,7 @@ function rewriteNode(
   switch (node.type) {
     case "BinaryExpression": {
       // Libraries such as Immer compare objects only to spare a copy.
-      const owner = /^[=!]==$/.test(node.operator) && !isOfLibrary(node) ? `${runtimeName}.own` : runtimeName;
+      const owner = /^[=!]==?$/.test(node.operator) && !isOfLibrary(node) ? `${runtimeName}.own` : runtimeName;
       if (mayReadNumber(node)) writeCall(script, node, `${owner}["${node.operator}"](`, ", ");
       break;
     }
@@ -128,7 +128,7 @@ function rewriteSwitch(script: MagicString, { start, end, discriminant, cases }:
   const closing = script.original.indexOf(")", discriminant.end!);
   script.update(start!, discriminant.start!, `{ const ${value} = (`);
   script.update(closing, closing + 1, "); switch (true)");
-  for (const { test } of cases) if (test) surround(script, test, `${runtimeName}["==="](${value}, (`, "))");
+  for (const { test } of cases) if (test) surround(script, test, `${runtimeName}.own["==="](${value}, (`, "))");
   script.appendLeft(end!, " }");
 }
 

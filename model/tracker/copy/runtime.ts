@@ -3,7 +3,7 @@ import { compute, operators, testTruth } from "../operators.ts";
 import { isSealed, noteObstacle, peek, unseal } from "../sealed.ts";
 import { joinTexts, toText } from "../texts.ts";
 import { keepNumber } from "./followed.ts";
-import { areIdentical } from "./identity.ts";
+import { noteIdentity } from "./identity.ts";
 import type { Realm } from "./realm.ts";
 import { isInstance } from "./returned.ts";
 
@@ -11,10 +11,7 @@ export function createRuntime({ globals, guardClass, variables }: Realm): object
   return {
     variables,
     ...operators,
-    own: {
-      "===": (left: unknown, right: unknown) => areIdentical(variables, left, right),
-      "!==": (left: unknown, right: unknown) => !areIdentical(variables, left, right),
-    },
+    own: Object.fromEntries(["==", "!=", "===", "!=="].map((name) => [name, compareOwn.bind(null, name)])),
     instanceof: isInstance,
     testTruth,
     guardClass,
@@ -30,6 +27,12 @@ export function createRuntime({ globals, guardClass, variables }: Realm): object
     noteCatch: () => noteObstacle("catches an exception, which the checker does not follow"),
     cloneByJson: (value: unknown) => cloneByJson(globals.JSON, value),
   };
+}
+
+/** An equality in the user's own code. */
+function compareOwn(operator: string, left: unknown, right: unknown): unknown {
+  if (typeof left === "object") noteIdentity(left, [right]);
+  return operators[operator]!(left, right);
 }
 
 /** The value after `++` or `--`. With 0, it is the value before, as a number. */

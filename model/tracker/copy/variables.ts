@@ -6,12 +6,13 @@
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * `WeakMap`, and a variable of a library or of an inner block are hidden from it.
+ * variable of a library or of an inner block, and a field of a built-in object such as `Math`, are hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
  */
 import { types } from "node:util";
+import { addConstant } from "./identity.ts";
 
 /** Reads the variables of one function, by their names. */
 export type Readers = Readonly<Record<string, () => unknown>>;
@@ -35,16 +36,13 @@ export class Variables {
   #values: readonly unknown[] = [];
   /** All that the variables have led to then. */
   readonly #objects = new Map<unknown, Description>();
+  /** A variable that leads to an iterator. It always counts as changed. */
+  #iterator: string | undefined;
   /** Those that can change. */
   #open: readonly Description[] = [];
 
   add(readers: Readers): void {
     this.#readers.push(...Object.entries(readers));
-  }
-
-  /** Whether a value is an object that the variables have led to after loading. */
-  has(value: unknown): boolean {
-    return this.#objects.has(value);
   }
 
   /** Takes the present values as those that must stay. */
@@ -56,6 +54,9 @@ export class Variables {
       // The list grows while it is read.
       for (const part of reached) {
         if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
+        addConstant(part as object);
+        // Nothing shows how far it has come.
+        if ("next" in (part as object) && Symbol.iterator in (part as object)) this.#iterator ??= name;
         const parts = listParts(part as object);
         this.#objects.set(part, { object: part as object, name, parts, values: listPlainValues(part as object) });
         for (const inner of parts) reached.push(inner);
@@ -73,7 +74,7 @@ export class Variables {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
     const hasChanged = ({ object, parts, values }: Description): boolean =>
       isQuick && values !== null ? hasOtherValues(object, values) : differ(listParts(object), parts);
-    return assigned?.[0] ?? this.#open.find(hasChanged)?.name;
+    return this.#iterator ?? assigned?.[0] ?? this.#open.find(hasChanged)?.name;
   }
 }
 

@@ -34,6 +34,7 @@ import type { OneTermAnswer, Setting } from "../../checker/all-epochs/index.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
 import type { Progress } from "../../checker/state-space/limits.ts";
 import { InputError } from "../../checker/util/errors.ts";
+import { describeSetUp } from "../calls.ts";
 import type { TrackedCopy } from "../copy/tracked-copy.ts";
 import type { Guess } from "../guess.ts";
 import { giveUp, Learner, learned, mostBeginnings } from "../learner.ts";
@@ -76,6 +77,8 @@ export class OneTerm {
 
   *decide(claim: Claim, mostWork: number): Generator<Progress, OneTermAnswer> {
     const report = (): Progress => ({ ...this.#counts, depth: 0, frontier: 0 });
+    // An earlier claim may have left something in a variable.
+    this.#copy.setUp(describeSetUp(this.#setting));
     try {
       const built = yield* this.#graphs.finish(mostWork, report);
       const witnesses = findWitnesses(claim);

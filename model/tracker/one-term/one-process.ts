@@ -11,16 +11,21 @@
 import { parseExpression } from "@babel/parser";
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
-import { always, type Claim, never } from "../../../spec/claim.ts";
+import type { Claim } from "../../../spec/claim.ts";
 
-/** The function that `always` and `never` make of several predicates. */
-const sourcesOfJoined = [always("", {}), never("", {})].map(({ holds }) => String(holds));
+/** What a predicate says of itself if it was made of several. */
+interface Joined {
+  readonly quantifier: "every" | "some";
+  readonly predicates: readonly (readonly [name: string, predicate: (world: never) => unknown])[];
+}
 
-export function isAboutEachProcess(claim: Claim): boolean {
-  if ((claim.kind !== "always" && claim.kind !== "never") || claim.history !== undefined) return false;
-  const isJoined = claim.parts !== undefined && sourcesOfJoined.includes(String(claim.holds));
-  const predicates = isJoined ? Object.values(claim.parts!) : [claim.holds];
-  return predicates.every((predicate) => isQuantified(predicate, claim.kind === "always"));
+export function isAboutEachProcess({ kind, holds, history }: Claim): boolean {
+  if ((kind !== "always" && kind !== "never") || history !== undefined) return false;
+  const isWanted = kind === "always";
+  const joined = Object.getOwnPropertyDescriptor(holds, Symbol.for("interregnum.joins"))?.value as Joined | undefined;
+  if (joined === undefined) return isQuantified(holds, isWanted);
+  const fits = joined.quantifier === (isWanted ? "every" : "some");
+  return fits && joined.predicates.every(([, predicate]) => isQuantified(predicate, isWanted));
 }
 
 /** @param isWanted - whether the claim wants the predicate to be true */
@@ -35,7 +40,7 @@ function isQuantified(predicate: (world: never) => unknown, isWanted: boolean): 
   const isSelection = (node: t.Node, method: string): boolean => {
     if (node.type !== "CallExpression" || !isField(node.callee, method) || node.arguments.length !== 1) return false;
     const [callback] = node.arguments;
-    const isPlain = callback!.type === "Identifier" || callback!.type === "ArrowFunctionExpression";
+    const isPlain = isPath(callback!) || callback!.type === "ArrowFunctionExpression";
     const { object } = node.callee;
     return isPlain && !mentions(callback!, name) && (isList(object) || isSelection(object, "filter"));
   };
@@ -87,6 +92,11 @@ function findName(parameter: t.Node): string | undefined {
 
 function isField(node: t.Node, name: string): node is t.MemberExpression {
   return node.type === "MemberExpression" && !node.computed && isNamed(node.property, name);
+}
+
+/** A name such as `leads` or `kit.leads`. */
+function isPath(node: t.Node): boolean {
+  return node.type === "Identifier" || (node.type === "MemberExpression" && !node.computed && isPath(node.object));
 }
 
 function isNamed(node: t.Node, name: string): boolean {

@@ -4,6 +4,7 @@ import { said } from "../../checker/util/errors.ts";
 import type { Call } from "../calls.ts";
 import type { TrackedCopy } from "../copy/tracked-copy.ts";
 import { giveUp } from "../learner.ts";
+import { testTruth } from "../operators.ts";
 import { elsewhere, roots } from "../places.ts";
 import type { Process } from "./functions.ts";
 import type { Callee } from "./paths.ts";
@@ -59,18 +60,38 @@ export function describePredicate(
       repeat({ decode, findTwin }, border) {
         const enter: Enter = (value, part) =>
           part === "state" ? decode(border.enter(value, roots.state)) : border.enter(value, roots[part]);
-        return border.leave(findTwin(claim.holds)!(...listArguments(given, enter, border.makeList)), elsewhere);
+        return border.leave(
+          findTwin(claim.holds)!(...listArguments(given, enter, (views) => watchList(views, copy))),
+          elsewhere,
+        );
       },
     };
     const uses = copy.check(tracked, shapes.epochs);
+    if (copy.findChangedVariable(true) !== undefined) throw giveUp(changesVariable);
     if (uses.obstacle !== null) throw giveUp(copy.describe(tracked, shapes.epochs, uses));
     if (uses.hasComparedObjects) throw giveUp("the claim compares two stored objects by identity");
-    if (copy.findChangedVariable(true) !== undefined) throw giveUp("the claim changes a variable");
     const { shape } = shapes.split(answer === (claim.kind !== "never"), elsewhere);
     return { terms: uses.epochs, tests: uses.tests, answer: [{ shape, terms: [] }] };
   };
   return { trees: new Map(), call };
 }
+
+/** A list for the forms of `one-process.ts`. A variable that one callback sets and the next one clears would link processes. */
+function watchList(views: readonly unknown[], copy: TrackedCopy): object {
+  const select = (callback: (view: unknown) => unknown): readonly unknown[] =>
+    views.filter((view) => {
+      const answer = testTruth(callback(view));
+      if (copy.findChangedVariable(true) !== undefined) throw giveUp(changesVariable);
+      return answer;
+    });
+  return {
+    filter: (callback: (view: unknown) => unknown) => watchList(select(callback), copy),
+    every: (callback: (view: unknown) => unknown) => select(callback).length === views.length,
+    some: (callback: (view: unknown) => unknown) => select(callback).length > 0,
+  };
+}
+
+const changesVariable = "the claim changes a variable";
 
 const partsOfWorlds = ["processes", "history", "faults", "partitioned", "failedLinks", "isolated"];
 
@@ -90,7 +111,7 @@ function askReally(claim: Claim, given: readonly unknown[]): boolean {
   try {
     answer = Reflect.apply(claim.holds, claim, given);
   } catch (error) {
-    throw giveUp(`the claim is not about one process alone (${said(error)})`);
+    throw giveUp(`the claim cannot be asked of one process alone (${said(error)})`);
   }
   if (typeof answer !== "boolean") throw giveUp("the claim gives no boolean");
   return answer;

@@ -625,8 +625,8 @@ export const shortcuts: readonly Shortcut[] = [
     // A yes is for one number of processes, and for faults that keep the disk.
     test: "../../tracker/one-term/test/scope.test.ts",
     weakened: [
-      [oneTermStep, 'hazard === "amnesia" || ', ""],
-      [oneTermStep, ' || hazard === "lost write"', ""],
+      ["all-epochs/one-term.ts", 'hazard === "amnesia" || ', ""],
+      ["all-epochs/one-term.ts", ' || hazard === "lost write"', ""],
       [oneTermStep, "rung.scenario.nodes === scenario.nodes", "true"],
     ],
   },

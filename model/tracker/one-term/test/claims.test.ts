@@ -44,7 +44,7 @@ const kept: readonly string[] = [
   "never('', ({ processes }) => processes.some((view) => view.process === 3 && leads(view)))",
 ];
 
-const notAlone = "the claim is not about one process alone";
+const notAlone = "the claim cannot be asked of one process alone";
 
 /** A claim, why it gets no yes, and the faults that a run needs to break it. No run needs a term above 3. */
 const broken: readonly (readonly [claim: string, reason: string, faults?: Partial<Scenario>])[] = [
