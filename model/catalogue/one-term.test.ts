@@ -4,14 +4,16 @@
  * of invariants show these without the sign ≤. The bounded search of `catalogue.test.ts` is the second opinion.
  */
 import { expect, test } from "vitest";
+import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { findOneTerm, keepsDisks } from "../checker/all-epochs/index.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { checkModel, configurationsOf } from "../checker/semantics/check-model.ts";
 import { catalogue } from "./index.ts";
-import { watchBuiltIn, watchedAlgorithms } from "./one-term.ts";
+import { watchBuiltIn } from "./one-term.ts";
 import { findBoundedVerdict, oneTermFile } from "./pins.ts";
 import { registry } from "./registry.ts";
 import { expectRecorded } from "./test/recording.ts";
+import { isFencedInAllTerms, watchedAlgorithms } from "./watched.ts";
 
 /** What `check` allows by default, so that the command gives the answers of the page. */
 const mostWork = 60_000;
@@ -22,7 +24,8 @@ const results = { file: oneTermFile, keys: cells.map(({ id }) => id) };
 test.each(watchedAlgorithms)("the search for one term says yes to the recorded claims of %s", async (name) => {
   const search = findOneTerm(await watchBuiltIn(name, registry[name]!.model))!;
   let yeses = 0;
-  for (const { id, scenario, ...cell } of cells.filter(({ algorithm }) => algorithm === name)) {
+  for (const cell of cells.filter(({ algorithm }) => algorithm === name)) {
+    const { id, scenario } = cell;
     const model = checkModel(cell.model, "explore");
     const parameters = cell.parameters ?? model.parameters ?? null;
     const configurations = configurationsOf(model, scenario.nodes, parameters);
@@ -30,6 +33,11 @@ test.each(watchedAlgorithms)("the search for one term says yes to the recorded c
       const answer = finish(search({ model, scenario, parameters, configurations }, claim, mostWork));
       return answer !== null && !("obstacle" in answer);
     });
+    if (isFencedInAllTerms(cell))
+      expect(
+        holding.map((claim) => claim.name),
+        id,
+      ).toContain(epochsTellLeadersApart().name);
     const verdicts = holding.map((claim) => [claim.name, findBoundedVerdict(id, claim.name)] as const);
     expect(
       verdicts.filter(([, verdict]) => verdict.startsWith("violated")),

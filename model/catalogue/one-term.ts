@@ -3,23 +3,8 @@ import { join } from "node:path";
 import type { Model } from "../../spec/model.ts";
 import { findOneTerm, withOneTerm } from "../checker/all-epochs/index.ts";
 import { packageRoot } from "../package-root.ts";
-import { type AlgorithmName, registry } from "./registry.ts";
-
-/**
- * The algorithms to which the search says yes. It would spend its time in vain on the others that have epochs:
- *
- * - Paxos agrees on the leader of one epoch over any number of ballots, whose order the search forgets.
- * - Viewstamped Replication and Raft with its log have lists that grow.
- * - Omni-Paxos, ZooKeeper and the lease over a record have too many terms in one state.
- */
-export const watchedAlgorithms: readonly string[] = [
-  "token-ring",
-  "stoller",
-  "invitation",
-  "raft",
-  "raft-production",
-  "lease",
-] satisfies AlgorithmName[];
+import { registry } from "./registry.ts";
+import { watchedAlgorithms } from "./watched.ts";
 
 /** @param model - that of the algorithm, maybe with other claims */
 export async function watchBuiltIn(name: string, model: Model): Promise<Model> {

@@ -6,6 +6,7 @@ import { isSteppingDown } from "../catalogue/leaders.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
+import { isFencedInAllTerms } from "../catalogue/watched.ts";
 import { addEvidence, isOpenClaim, type LongRun, type TickBudget, tickBudgets } from "../checker/decide/index.ts";
 import type { ClaimResult, Decision, Scenario, Trace, Verdict } from "../checker/index.ts";
 import { type Answer, asAnyEntry, asFound, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
@@ -72,9 +73,12 @@ export function safetyOf(found: CellResult): SafetyAnswer {
   return decideSafety(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 
-/** The same by the searches alone. A proof lifts no bound here, since it may be about the reducer before an edit. */
+/** The same by the searches alone. A proof or a recorded yes lifts no bound here, since it may be about the reducer before an edit. */
 export function searchedSafetyOf(found: CellResult): SafetyAnswer {
-  return decideSafety({ ...verdictsOf(found), proved: undefined }, found.milder?.map(verdictsOf));
+  return decideSafety(
+    { ...verdictsOf(found), proved: undefined, isFencedInAllTerms: false },
+    found.milder?.map(verdictsOf),
+  );
 }
 
 /** What is known about the recovery of an entry. The search for safety is missing with `--recovers`. */
@@ -147,6 +151,7 @@ export function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
     isWhole: searches.every(({ stopped }) => stopped === null),
     isUnearned: found.isUnearned === true,
     proved: findProvedClaim(entry, requested !== undefined),
+    isFencedInAllTerms: isFencedInAllTerms(entry),
     isPromised: isPromisedIn(entry),
     isOnePromised: isOnePromisedIn(entry),
   };

@@ -52,6 +52,8 @@ export interface SafetyVerdicts extends Pick<CellVerdicts, "crisis" | "safety" |
   readonly isPromised: boolean;
   /** Whether it promises that at most one leads; as `isPromised` by default. */
   readonly isOnePromised?: boolean;
+  /** Whether the search for one term has lifted the bounds of *fenced*: see `watched.ts`. */
+  readonly isFencedInAllTerms?: boolean;
 }
 
 const [alone, apart] = [atMostOneLeads().name, epochsTellLeadersApart().name];
@@ -75,7 +77,8 @@ export function decideSafety(cell: SafetyVerdicts, row: readonly SafetyVerdicts[
     isWithinBounds: !isProved && verdict === "holds within bounds",
     isInBrackets: !isProved && !(word === "one" ? isOnePromised : isPromised),
   });
-  const [one, fenced] = [verdictOn(alone), verdictOn(apart)];
+  const [one, searched] = [verdictOn(alone), verdictOn(apart)];
+  const fenced = cell.isFencedInAllTerms === true && searched === "holds within bounds" ? "holds" : searched;
   const isFencedProved = cell.proved === oneLeaderPerEpoch().name && fenced !== "violated";
   if (one === "violated") {
     if (fenced === "violated") return answer("two", apart);

@@ -8,6 +8,7 @@ import type { RecoveryPin, RequestsPin } from "../catalogue/pins.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
+import { isFencedInAllTerms } from "../catalogue/watched.ts";
 import { plainName } from "../output/text/words.ts";
 import {
   addRequests,
@@ -98,6 +99,7 @@ function readCell(
   return {
     crisis: entry.crisis!,
     proved: findProvedClaim(entry, requested !== undefined),
+    isFencedInAllTerms: isFencedInAllTerms(entry),
     isPromised: isPromisedIn(entry),
     isOnePromised: isOnePromisedIn(entry),
     safety: addRequests(

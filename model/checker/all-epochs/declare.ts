@@ -17,7 +17,8 @@ import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 /**
  * Runs a task with a model that declares what its tracker finds, and again whenever that has learned more. Yields progress.
  *
- * @returns `null` if the model has no tracker, or if that gives up
+ * @returns `null` if the model has no tracker, or no epochs
+ * @throws InputError if the task does, or if the tracker gives up. Its message is then a clause that says why
  */
 export function* withTrackedEpochs<T>(
   setting: Setting,
@@ -29,15 +30,14 @@ export function* withTrackedEpochs<T>(
       tracking ??= findTracker(setting.model)?.begin(setting, false) ?? null;
       if (tracking === null) return null;
       const { widest, pinned } = tracking.settle([]);
-      if (pinned >= 0) return null;
+      if (pinned >= 0) throw new InputError("tracker-obstacle", `the code treats the term ${pinned} specially`);
       const result = yield* task(declare(tracking, widest, setting));
       tracking.finish();
       return result;
     } catch (thrown) {
       if (!(thrown instanceof InputError)) throw thrown;
       const error = tracking?.reconsider(thrown) ?? thrown;
-      if (!error.code.startsWith("tracker")) throw error;
-      if (error.code !== "tracker-learned") return null;
+      if (error.code !== "tracker-learned") throw error;
     }
   }
 }

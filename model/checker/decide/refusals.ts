@@ -26,6 +26,8 @@ export class Refusals {
   doubts: Pick<Decision, "contradiction" | "unfollowed"> = {};
   /** Why the tracker has given up: by claim, and under `null` for all. */
   readonly #obstacles = new Map<string | null, string>();
+  /** By claim: why the search for one term has given up, where no other search can say yes. */
+  readonly withoutTiming: Map<string, string> = new Map();
   readonly #missing = new Map<string, Declaration>();
   readonly #refuted = new Set<string>();
 
@@ -85,13 +87,14 @@ export class Refusals {
     const verdicts = decision.verdicts.map((verdict) => {
       const undeclared = this.#missing.get(verdict.claim);
       const longRun = this.longRuns.get(verdict.claim);
-      const obstacle = this.#obstacles.get(verdict.claim) ?? this.#obstacles.get(null);
+      // Without growth, it is not the terms that keep the claim out of the graph.
+      const ofGraph = decision.growth?.field && (this.#obstacles.get(verdict.claim) ?? this.#obstacles.get(null));
+      const obstacle = this.withoutTiming.get(verdict.claim) ?? ofGraph;
       const isOpenWithRequests = verdict.withRequests?.same === 0;
       if (!isOpen(verdict))
         return isOpenWithRequests && undeclared && longRun ? { ...verdict, undeclared, longRun } : verdict;
       if (undeclared !== undefined) return { ...verdict, undeclared, ...(longRun && { longRun }) };
-      // Without growth, it is not the terms that keep the claim open.
-      return obstacle === undefined || !decision.growth?.field ? verdict : { ...verdict, obstacle };
+      return obstacle ? { ...verdict, obstacle } : verdict;
     });
     const unmarked = verdicts.filter(({ undeclared }) => undeclared === "relativeEpochs").map(({ claim }) => claim);
     const refuted = [...this.#refuted].map((problem) => `A declaration about epochs has failed its test: ${problem}.`);

@@ -83,6 +83,8 @@ export function isBack<V extends Vocabulary>(
   if (rise === 0 || epochs === undefined) return canonical(from) === canonical(to);
   const shift = (epoch: number): number => epoch + rise;
   const size = from.processes.length;
+  // The next turn would begin at another place within the period.
+  if (rise % (epochs.period?.(size) ?? 1) !== 0) return false;
   const processes = from.processes.map((process): ProcessSnapshot => {
     const { state, leadership, inbox } = process;
     const { epoch } = leadership;

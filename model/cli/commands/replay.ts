@@ -125,14 +125,21 @@ export async function openedTrace(
 /** If a model declares no epochs, its tracker confirms that a loop goes on while they rise. */
 function openOwnTrace(file: TraceFile, model: Model, path: string): OpenedTrace {
   const plain = opened(file, model, path);
-  if (plain.difference === null || !isTracked(model)) return plain;
+  const step = file.trace.steps.length;
+  if (plain.difference?.step !== step || !isTracked(model)) return plain;
   const { scenario, parameters } = file;
   const setting = { model, scenario, parameters, configurations: configurationsOf(model, scenario.nodes, parameters) };
   // biome-ignore lint/correctness/useYield: a replay has no progress.
   const open = function* (declared: Model): Generator<never, OpenedTrace> {
     return opened(file, declared, path);
   };
-  return finish(withTrackedEpochs(setting, open)) ?? plain;
+  try {
+    return finish(withTrackedEpochs(setting, open)) ?? plain;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const [why] = error.message.split("\n");
+    return { ...plain, difference: { step, words: `its loop may end in a higher term: ${why}` } };
+  }
 }
 
 const traceFiles = {

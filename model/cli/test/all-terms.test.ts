@@ -158,7 +158,7 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
 
   test("is not suspected in a request that does nothing", async () => {
     const { out } = await run("check", saveElection("idle", "voter"));
-    expect(out).toContain("With up to 3 requests, your code only compares");
+    expect(out).toContain("any number of crashes, restarts, requests");
     expect(out).not.toMatch(/without requests|size of a term/i);
   });
 

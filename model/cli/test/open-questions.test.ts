@@ -32,8 +32,14 @@ describe("A leader that stands again and again after one request", { tags: "long
     expect(text).toContain("undecided with any request");
   });
 
-  test("does not recover in the matrix", async () => {
-    const { text } = await run("matrix", source, "--crisis calm --bound term=3 --max-states 3000 --notes");
+  const options = "--crisis calm --bound term=3 --max-states 3000 --notes";
+
+  test("is stuck in the matrix", async () => {
+    expect((await run("matrix", source, options)).text).toMatch(/calm one stuck/);
+  });
+
+  test("does not recover there even if its terms cannot be followed", async () => {
+    const { text } = await run("matrix", source.replace("state.term + 1", "(state.term | 0) + 1"), options);
     expect(text).toContain("It recovers without requests, and is undecided with requests, under: calm.");
     expect(text).toMatch(/calm one( ≤)? may loop/);
   });

@@ -180,7 +180,9 @@ const tracing: Sealing = {
 
 function freezing(maker: Maker): Maker {
   return {
-    ...maker,
+    // This only marks them as stored: see `identity.ts`.
+    set: (members, place) => Object.freeze(maker.set(members, place)),
+    map: (entries, place) => Object.freeze(maker.map(entries, place)),
     list: (items, place) => Object.freeze(maker.list(items, place)),
     object: (fields, place) => Object.freeze(maker.object(fields, place)),
   };

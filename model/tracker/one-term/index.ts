@@ -92,9 +92,9 @@ export class OneTerm {
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       // A sample may be no real input, so an exception of the protocol is no finding.
-      return {
-        obstacle: error.code.startsWith("tracker") ? error.message : "a function fails for an input that may not occur",
-      };
+      const [what] = error.message.split("\n");
+      const failure = `a function fails for an input that may not occur (${what})`;
+      return { obstacle: error.code.startsWith("tracker") ? error.message : failure };
     }
   }
 

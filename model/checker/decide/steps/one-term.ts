@@ -26,7 +26,7 @@ export function* watchOneTermFirst(inquiry: Inquiry): Generator<Progress, void> 
 export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
   const obstacles = yield* watch(inquiry, chooseWork(inquiry));
   if (inquiry.given.scenario.timing === "timely") return;
-  for (const [claim, obstacle] of obstacles) inquiry.refusals.noteObstacle(obstacle, [claim]);
+  for (const [{ name }, obstacle] of obstacles) inquiry.refusals.withoutTiming.set(name, obstacle);
 }
 
 /** With timing, the graph for all terms is another way to a yes. */

@@ -119,6 +119,16 @@ describe("the identity of a stored object", () => {
     expect(backsTwice(model)).toBe(true);
     expect(askOneTerm(model)).toContain("by identity");
   });
+
+  test.for([
+    ["new Set()", "own.slip === blank"],
+    ["new Map()", "own.slip === own.twin"],
+  ])("there is no yes if that is %s, and a step asks %s", async ([blank, condition]) => {
+    const rules = `fields: { slip: blank, twin: blank }, ${freeIf(condition!)}`;
+    const model = await trackAuction({ top: `const blank = ${blank};`, rules });
+    expect(backsTwice(model)).toBe(true);
+    expect(askOneTerm(model)).toContain("by identity");
+  });
 });
 
 const restart: Partial<Scenario> = { crashes: 1, restarts: 1 };
