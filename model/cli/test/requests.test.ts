@@ -142,7 +142,7 @@ describe("a leader that never stays after a request", { tags: "long" }, () => {
         name: "restless",
         init: () => ({ turns: 0 }),
         durable: () => null,
-        leadership: (_cluster, { turns }) => ({ leader: turns % 2 === 0 ? 1 : null }),
+        leadership: (_cluster, { turns }) => ({ leader: (turns & 1) === 0 ? 1 : null }),
         timers: () => ({ turn: 1 }),
         step: (_cluster, state, event) =>
           event.type === "start" ? [state] : [{ turns: state.turns + 1 }, setTimer("turn")],
@@ -150,6 +150,11 @@ describe("a leader that never stays after a request", { tags: "long" }, () => {
       claims: [oneLeadsForGood()],
     };`;
   const calm = ["--crisis", "calm", "--max-states", "2000"];
+
+  test("is violated if the checker can follow its counter", async () => {
+    const { status } = await run("matrix", save("followed", source.replace("(turns & 1)", "turns % 2")), ...calm);
+    expect(status).toBe(1);
+  });
 
   test("may loop in both columns, and the report leads to that run", async () => {
     const { status, out } = await run("matrix", save("restless", source), ...calm, "--trace");
