@@ -95,10 +95,16 @@ test("Two leaders after a restart need the bounds of the page, and break no prom
 });
 
 test("A claim whose witness lies beyond the default bounds gets the bounds of the page", { tags: "long" }, async () => {
-  const { status, text } = await report("raft-production --crisis slow-network --claim one-leader-per-epoch");
+  const { status, text } = await report("raft-production --crisis slow-network --claim one-vote-per-term --requests 0");
   expect(status).toBe(0);
-  expect(text).toContain("one leader per epoch: holds within bounds");
+  expect(text).toContain("one vote per term: holds within bounds");
   expect(text).toContain("Every state with term ≤ 2 and depth ≤ 10 is covered.");
+});
+
+test("Election Safety needs no bound on a slow network", { tags: ["long", "gate"] }, async () => {
+  const { status, text } = await report("raft --crisis slow-network --claim one-leader-per-epoch");
+  expect(status).toBe(0);
+  expect(text).toContain("That covers 3 processes in all terms, with any delays and any number of crashes");
 });
 
 test("The report names what else the page has: both sides elect, and recovery is a question of its own", async () => {

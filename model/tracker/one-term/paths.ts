@@ -58,6 +58,7 @@ export function followPaths(
   const outcomes: Outcome[] = [];
   const descend = (tree: Tree, zone: Zone | null): void => {
     if (zone === null) return;
+    limitOutcomes(outcomes.length);
     if (tree.fork === undefined && tree.answer === undefined) addPath(root, callSample(shapes, callee, given, zone));
     if (tree.fork !== undefined) {
       const { plus, minus, most } = tree.fork.test;
@@ -68,6 +69,14 @@ export function followPaths(
   };
   descend(root, whole);
   return outcomes;
+}
+
+/** The outcomes of one call grow exponentially with its terms, and no limit on work can interrupt it. */
+const mostOutcomes = 2_000;
+
+/** @throws InputError if one call has too many outcomes */
+export function limitOutcomes(count: number): void {
+  if (count > mostOutcomes) throw giveUp("one call has too many terms");
 }
 
 const unsteady = "a function takes different paths for the same input";

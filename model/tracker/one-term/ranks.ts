@@ -5,7 +5,7 @@
  *
  * **Example.** A timeout raises the term by 1. From the rank "below", the answers have the ranks "below" and "T".
  */
-import { type Callee, followPaths, type Outcome } from "./paths.ts";
+import { type Callee, followPaths, limitOutcomes, type Outcome } from "./paths.ts";
 import type { Shape, Shapes, Symbolic } from "./shapes.ts";
 import { fixTerm, type Term, Zone } from "./zone.ts";
 
@@ -91,6 +91,7 @@ export class Ranks {
             return part === null ? [] : [{ zone: part, ranks: [...ranks, rank] }];
           }),
         );
+        limitOutcomes(ways.length);
       }
     }
     return ways.map(({ ranks }) => {

@@ -350,3 +350,10 @@ test("there is no yes if a term is the key of a set", async () => {
   const rules = "fields: { seen: new Set() }, choose: (own, choice) => ({ ...own, choice, seen: new Set([own.term]) })";
   expect(askOneTerm(await trackAuction({ rules }))).toContain("has terms as the keys of a set or a map");
 });
+
+test("the search gives up at once on a call that compares very many terms", async () => {
+  const top = "const spread = (own) => own.seen.map((term, i) => (term < own.term && i > 0 ? term + 1 : own.term));";
+  const rules = `fields: { seen: Array(14).fill(0) },
+    enter: (own, term) => ({ ...usual.enter(own, term), seen: spread(own) })`;
+  expect(askOneTerm(await trackAuction({ top, rules }))).toBe("one call has too many terms");
+});
