@@ -43,10 +43,11 @@ export function describePredicate(
     const views = statuses.map((status) => {
       const parts = Object.fromEntries(partsOfViews[status].map((part) => [part, enter(left.shift(), part)]));
       const leadership = status === "up" ? {} : { leadership: enter(Object.freeze({ leader: null }), "leadership") };
-      return hide({ ...common, ...leadership, ...parts, status: status === "gone" ? "down" : status }, ["inbox"]);
+      const view = { ...common, ...leadership, ...parts, status: status === "gone" ? "down" : status };
+      return Object.defineProperty(view, "inbox", { get: () => refuse("inbox"), enumerable: true });
     });
     if (views.length === 1) return [{ processes: makeList(views) }];
-    return [...views, hide({}, partsOfWorlds), hide({}, ["event", "effects"])];
+    return [...views, unseen, unseen];
   };
   const call: Callee["call"] = (given) => {
     const answer = askReally(
@@ -93,18 +94,13 @@ function watchList(views: readonly unknown[], copy: TrackedCopy): object {
 
 const changesVariable = "the claim changes a variable";
 
-const partsOfWorlds = ["processes", "history", "faults", "partitioned", "failedLinks", "isolated"];
-
-/** Adds parts that throw when they are read. The tracker notices if the predicate catches that. */
-function hide(visible: object, parts: readonly string[]): object {
-  for (const part of parts) {
-    const get = (): never => {
-      throw new Error(`it reads ${part}`);
-    };
-    Object.defineProperty(visible, part, { get, enumerable: true });
-  }
-  return visible;
+/** The tracker notices if the predicate catches this. */
+function refuse(part: unknown): never {
+  throw new Error(`it reads ${typeof part === "string" ? part : "the world or the step"}`);
 }
+
+/** Stands for the world and for the step. Even which fields these have depends on the scenario. */
+const unseen: object = new Proxy({}, new Proxy({}, { get: () => (_: object, part: unknown) => refuse(part) }));
 
 function askReally(claim: Claim, given: readonly unknown[]): boolean {
   let answer: unknown;

@@ -185,3 +185,9 @@ describe("followers agree", () => {
     expect(listViolated(model, { ...slow, nodes: 4 }, 1)).toEqual(["followers agree"]);
   });
 });
+
+test("a claim that asks which fields the world has gets no yes", async () => {
+  const model = await trackClaims(['everyStep("", (_before, _after, world) => "failedLinks" in world)']);
+  expectBadRun(model, model.claims[0]!);
+  expect(askOneTerm(model)).toContain("it reads failedLinks");
+});
