@@ -23,7 +23,7 @@ import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts"
 import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
-import { watchOneTerm, watchOneTermFirst } from "./steps/one-term.ts";
+import { watchOneTerm, watchOneTermFirst, watchOneTermUnlessDeclared } from "./steps/one-term.ts";
 import { searchRelatively } from "./steps/relative.ts";
 
 /** A step runs once for the whole decision, on each rung that a pass needs, or on all rungs. */
@@ -38,13 +38,14 @@ const usualPlan: Plan = [
   // 2. Random runs on all rungs.
   [huntBriefly, "once"],
   // 3. One arbitrary term, for any delays and any number of faults.
-  [watchOneTerm, "once"],
+  [watchOneTermUnlessDeclared, "once"],
   // 4. More states, if short walks see nothing grow.
   [tryDiagrams, "required"],
   [searchIfFinite, "required"],
   // 5. All terms at once.
   [examineEpochs, "once"],
   [searchAllTerms, "required"],
+  [watchOneTerm, "once"],
   [searchRelatively, "required"],
   // 6. More runs and more states, before the searches that can take minutes.
   [searchIfGrowing, "required"],

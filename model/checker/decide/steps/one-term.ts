@@ -1,7 +1,7 @@
 /** The step that asks the search for one term. Its yes answers a claim on every rung with as many processes. */
 import type { Claim } from "../../../../spec/claim.ts";
 import { identifyClaim } from "../../../../spec/titles.ts";
-import { findOneTerm, keepsDisks, type OneTermYes } from "../../all-epochs/index.ts";
+import { findOneTerm, keepsDisks, type OneTermYes, suitsAllEpochs } from "../../all-epochs/index.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { isClaimedIn, whyNotTested } from "../../explore/tested.ts";
 import { configurationsOf } from "../../semantics/check-model.ts";
@@ -21,6 +21,14 @@ export function* watchOneTermFirst(inquiry: Inquiry): Generator<Progress, void> 
   const mostWork = chooseWork(inquiry);
   if (inquiry.isOneOfMany) yield* watch(inquiry, mostWork);
   else if (inquiry.given.scenario.timing !== "timely") yield* watch(inquiry, Math.min(briefWork, mostWork));
+}
+
+/** With timely messages, the graph for all terms of a model that declares its epochs is quicker, and decides more. */
+export function* watchOneTermUnlessDeclared(inquiry: Inquiry): Generator<Progress, void> {
+  const { model, given } = inquiry;
+  const { timing, lateTicks = 0 } = given.scenario;
+  const isDeclared = model.epochs !== undefined && suitsAllEpochs(model, given.scenario);
+  if (!isDeclared || timing !== "timely" || lateTicks > 0) yield* watchOneTerm(inquiry);
 }
 
 export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
