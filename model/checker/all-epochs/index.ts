@@ -53,7 +53,6 @@ export {
   findOneTerm,
   keepsDisks,
   type OneTermAnswer,
-  type OneTermSearch,
   type OneTermYes,
   withOneTerm,
 } from "./one-term.ts";
