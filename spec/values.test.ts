@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isEqual, writeSorted } from "./values.ts";
+import { dropUndefined, isEqual, writeSorted } from "./values.ts";
 
 test.each([
   [{ a: 1, b: [2] }, { b: [2], a: 1 }, true],
@@ -17,4 +17,9 @@ test.each([
 test("sorted JSON has the bytes on which stored checksums depend", () => {
   const data = { b: [{ z: 1, y: undefined }, null], a: "é", 10: 1, 9: 2 };
   expect(writeSorted(data)).toBe('{"9":2,"10":1,"a":"é","b":[{"z":1},null]}');
+});
+
+test("a host keeps -0 as 0, as the checker does", () => {
+  const value = { count: -0, list: [-0], map: new Map([["a", -0]]) };
+  expect(dropUndefined(value)).toStrictEqual({ count: 0, list: [0], map: new Map([["a", 0]]) });
 });

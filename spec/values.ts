@@ -44,11 +44,13 @@ export function findTag(data: object): "$Set" | "$Map" | null {
 }
 
 /**
- * A value without the fields that are `undefined`; the value itself if it has none.
+ * A value as the checker stores it: without the fields that are `undefined`, and with 0 for -0. It is the value itself if
+ * nothing changes.
  *
  * @param clean - objects that are known to have none. A step keeps most of a state, and these parts are not read again.
  */
 export function dropUndefined<T>(value: T, clean: WeakSet<object> = new WeakSet()): T {
+  if (Object.is(value, -0)) return 0 as T;
   if (typeof value !== "object" || value === null || clean.has(value)) return value;
   // It is added before its parts are read, because it may contain itself.
   clean.add(value);
@@ -104,7 +106,7 @@ export function isPlainObject(value: unknown): value is Fields {
 function mapParts(value: object, change: (part: unknown) => unknown): object {
   if (Array.isArray(value)) {
     const parts = value.map((part) => change(part));
-    return parts.every((part, i) => part === value[i]) ? value : parts;
+    return parts.every((part, i) => Object.is(part, value[i])) ? value : parts;
   }
   if (!isPlainObject(value)) return value;
   let result = value;
