@@ -75,6 +75,14 @@ export class Realm {
     this.#replaceGlobals();
   }
 
+  /** From now on, a field that is added to a built-in object counts as a variable. */
+  watchBuiltIns(): void {
+    for (const path of ["globalThis", ...Object.keys(harmless)]) {
+      if (path.split(".")[0]! in this.globals)
+        this.variables.addBuiltIn(path, runInContext(path, this.context) as object);
+    }
+  }
+
   /** What the copy gets in place of the `constructor` that it has read. */
   readonly guardClass = (found: unknown): unknown => (found === this.#nativeArray ? this.globals.Array : found);
 

@@ -138,6 +138,7 @@ export class TrackedCopy {
   #load(compiled: Script, model: Model): Instance {
     const realm = new Realm();
     Reflect.set(realm.globals, runtimeName, createRuntime(realm));
+    realm.watchBuiltIns();
     const uses = new Uses(tolerance, true);
     try {
       const exports: unknown = noteUses(uses, () => compiled.runInContext(realm.context, { timeout: mostLoadTime }));

@@ -6,7 +6,7 @@
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * variable of a library or of an inner block, and a field of a built-in object such as `Math`, are hidden from it.
+ * variable of a library or of an inner block is hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -32,6 +32,7 @@ export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
+  readonly #builtIns: { readonly name: string; readonly object: object; readonly keys: readonly string[] }[] = [];
   /** By variable: its value after loading. */
   #values: readonly unknown[] = [];
   /** All that the variables have led to then. */
@@ -45,9 +46,19 @@ export class Variables {
     this.#readers.push(...Object.entries(readers));
   }
 
+  /** Names what the module adds to a built-in object, as in `Math.count = 0`. Call it before the module is loaded. */
+  addBuiltIn(name: string, object: object): void {
+    this.#builtIns.push({ name, object, keys: Object.keys(object) });
+  }
+
   /** Takes the present values as those that must stay. */
   endLoading(): void {
     this.isLoading = false;
+    for (const { name, object, keys } of this.#builtIns) {
+      this.add({ [name]: () => Object.keys(object).length });
+      for (const key of Object.keys(object).filter((one) => !keys.includes(one)))
+        this.add({ [`${name}.${key}`]: (): unknown => Reflect.get(object, key) });
+    }
     this.#values = this.#readers.map(([, read]) => readIfSet(read));
     for (const [i, [name]] of this.#readers.entries()) {
       const reached = [this.#values[i]];

@@ -93,11 +93,12 @@ export class ConflictSearch {
     const bits = new Map(duties.map((duty, i) => [duty, 1 << i]));
     const seen = new Set<number>();
     const number = (node: Node, done: number): number => done * graph.nodes.length + node.id;
-    let cheapest: Visit[] = [{ node: graph.nodes[0]!, done: 0, edge: undefined, before: undefined }];
-    while (cheapest.length > 0) {
-      const dearer: Visit[] = [];
+    // The paths of one level need equally many messages that are not wanted.
+    let level: Visit[] = [{ node: graph.nodes[0]!, done: 0, edge: undefined, before: undefined }];
+    while (level.length > 0) {
+      const nextLevel: Visit[] = [];
       // The list grows while it is read.
-      for (const visit of cheapest) {
+      for (const visit of level) {
         if (visit.done === 2 ** duties.length - 1) return visit;
         if (seen.has(number(visit.node, visit.done))) continue;
         seen.add(number(visit.node, visit.done));
@@ -107,11 +108,11 @@ export class ConflictSearch {
           if (needs !== undefined && lost.has(needs)) continue;
           let { done } = visit;
           for (const fact of gives) done |= bits.get(fact) ?? 0;
-          const list = needs === undefined || wanted.has(needs) ? cheapest : dearer;
+          const list = needs === undefined || wanted.has(needs) ? level : nextLevel;
           if (!seen.has(number(target, done))) list.push({ node: target, done, edge, before: visit });
         }
       }
-      cheapest = dearer;
+      level = nextLevel;
     }
     return null;
   }

@@ -87,6 +87,8 @@ test.for(hidden)("there is no yes if %s", async ([, variation, reason]) => {
 test.for<readonly [place: string, top: string, condition: string]>([
   ["a regular expression", "const memo = /a/g;", "!memo.test('a'.repeat(1e5))"],
   ["a field of a function", "const memo = () => {};", "(memo.count = (memo.count ?? 0) + 1) > 1e5"],
+  ["a new field of Math", "", "(Math.refusals = (Math.refusals ?? 0) + 1) > 1e5"],
+  ["an object on JSON", "JSON.memo = { count: 0 };", "++JSON.memo.count > 1e5"],
   ["a generator", "const memo = (function* () { for (let i = 0; i < 1e5; i++) yield i; })();", "memo.next().done"],
   ["an iterator", "const memo = Array.from({ length: 1e5 }).keys();", "memo.next().done"],
 ])("there is no yes if %s counts refusals", async ([, top, condition]) => {
