@@ -1,4 +1,4 @@
-/** Lets each function of the user's files name its variables to `variables.ts`, if it runs while the module is loaded. */
+/** Lets each scope of the user's files name its variables to `variables.ts`, if it runs while the module is loaded. */
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import type MagicString from "magic-string";
@@ -10,7 +10,7 @@ export function findLibraries(code: string, isLibrary: (path: string) => boolean
 }
 
 /**
- * Rewrites a node if it is a function. The variables of libraries are left out: XState counts its actors, and Redux Toolkit
+ * Rewrites a node if it has variables. The variables of libraries are left out: XState counts its actors, and Redux Toolkit
  * builds a reducer at its first call.
  *
  * @param variables - the expression for the object that gets the names
@@ -22,13 +22,32 @@ export function nameVariables(
   isOfLibrary: (node: t.Node) => boolean,
 ): void {
   if (node.type === "ClassBody" && !isOfLibrary(node)) namePrivateFields(script, node, variables);
-  if (!("params" in node && "body" in node) || node.body.type !== "BlockStatement") return;
-  const { params, body } = node;
-  const patterns = [...params, ...body.body.flatMap(listDeclared)].filter((pattern) => !isOfLibrary(pattern));
-  // Only an inner function can keep the variables of a function beyond its end.
-  if (patterns.length === 0 || !hasFunction(body)) return;
+  const patterns = listBound(node).filter((pattern) => !isOfLibrary(pattern));
+  // Only an inner function can keep a variable beyond the end of its scope.
+  if (patterns.length === 0 || !hasFunction(node)) return;
   const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
-  script.appendLeft(body.start! + 1, ` if (${variables}.isLoading) ${variables}.add({ ${readers} });`);
+  const naming = `${variables}.isLoading && ${variables}.add({ ${readers} })`;
+  const [first] = listStatements(node);
+  const body = first ?? (node as t.Function | t.For | t.CatchClause).body;
+  if (first !== undefined) script.prependRight(first.start!, `${naming}; `);
+  else if (body.type === "BlockStatement") script.appendLeft(body.start! + 1, ` ${naming};`);
+  else if (node.type === "ArrowFunctionExpression")
+    script.prependRight(body.start!, `(${naming}, `).appendLeft(body.end!, ")");
+  else script.prependRight(body.start!, `{ ${naming}; `).appendLeft(body.end!, " }");
+}
+
+/** The patterns of the variables that a node declares for its body, or among its statements. */
+function listBound(node: t.Node): readonly t.Node[] {
+  if ("params" in node) return node.params;
+  if (node.type === "CatchClause") return node.param ? [node.param] : [];
+  if (node.type === "ForStatement") return node.init ? listDeclared(node.init) : [];
+  if (node.type === "ForOfStatement" || node.type === "ForInStatement") return listDeclared(node.left);
+  return listStatements(node).flatMap(listDeclared);
+}
+
+function listStatements(node: t.Node): readonly t.Statement[] {
+  if (node.type === "SwitchCase") return node.consequent;
+  return node.type === "BlockStatement" || node.type === "StaticBlock" ? node.body : [];
 }
 
 /** No description of an object shows these. */
@@ -43,17 +62,17 @@ function namePrivateFields(script: MagicString, { body, end }: t.ClassBody, vari
 }
 
 /** A function or a class is a variable, too, and can have fields. */
-function listDeclared(statement: t.Statement): readonly t.Node[] {
+function listDeclared(statement: t.Node): readonly t.Node[] {
   if (statement.type === "VariableDeclaration") return statement.declarations.map(({ id }) => id);
   const isNamed = statement.type === "FunctionDeclaration" || statement.type === "ClassDeclaration";
   return isNamed && statement.id ? [statement.id] : [];
 }
 
-function hasFunction(body: t.Node): boolean {
+function hasFunction(scope: t.Node): boolean {
   let isFound = false;
-  walk(body as never, {
-    enter({ type }: { readonly type: string }) {
-      isFound ||= /Function|Method/.test(type);
+  walk(scope as never, {
+    enter(node: { readonly type: string }) {
+      isFound ||= node !== scope && /Function|Method/.test(node.type);
       if (isFound) this.skip();
     },
   });

@@ -19,7 +19,7 @@
  * | the truth of what `Symbol.hasInstance` returns | `a instanceof B` | `$["instanceof"](a, B)` |
  * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
  *
- * Each function also names its variables if it runs while the module is loaded: see `name-variables.ts`.
+ * Each scope also names its variables if it runs while the module is loaded: see `name-variables.ts`.
  *
  * **Invariant.** With plain values, the rewritten script does what the original does, in the same order. Whatever is not
  * rewritten converts a sealed number, and so meets an obstacle. An example is `next().term++`, whose target must not be

@@ -2,11 +2,11 @@
  * Notices if the tracked copy keeps anything from one call to the next.
  *
  * A variable of the module that counts elections is no part of a state. So no graph covers what the protocol does once that
- * count is high. The rewritten script therefore names the variables of each function that runs while the module is loaded:
+ * count is high. The rewritten script therefore names the variables of each scope that runs while the module is loaded:
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * variable of a library or of an inner block is hidden from it.
+ * variable of a library is hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -14,7 +14,7 @@
 import { types } from "node:util";
 import { addConstant } from "./identity.ts";
 
-/** Reads the variables of one function, by their names. */
+/** Reads the variables of one scope, by their names. */
 export type Readers = Readonly<Record<string, () => unknown>>;
 
 /** An object after loading. */
@@ -32,7 +32,7 @@ export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
-  readonly #builtIns: { readonly name: string; readonly object: object; readonly keys: readonly string[] }[] = [];
+  readonly #builtIns: { readonly name: string; readonly object: object; keys: readonly string[] }[] = [];
   /** By variable: its value after loading. */
   #values: readonly unknown[] = [];
   /** All that the variables have led to then. */
@@ -41,6 +41,8 @@ export class Variables {
   #iterator: string | undefined;
   /** Those that can change. */
   #open: readonly Description[] = [];
+  /** The same without the functions that have no fields. */
+  #likely: readonly Description[] = [];
 
   add(readers: Readers): void {
     this.#readers.push(...Object.entries(readers));
@@ -54,9 +56,10 @@ export class Variables {
   /** Takes the present values as those that must stay. */
   endLoading(): void {
     this.isLoading = false;
-    for (const { name, object, keys } of this.#builtIns) {
-      this.add({ [name]: () => Object.keys(object).length });
-      for (const key of Object.keys(object).filter((one) => !keys.includes(one)))
+    for (const builtIn of this.#builtIns) {
+      const { name, object, keys } = builtIn;
+      builtIn.keys = Object.keys(object);
+      for (const key of builtIn.keys.filter((one) => !keys.includes(one)))
         this.add({ [`${name}.${key}`]: (): unknown => Reflect.get(object, key) });
     }
     this.#values = this.#readers.map(([, read]) => readIfSet(read));
@@ -74,18 +77,23 @@ export class Variables {
       }
     }
     this.#open = [...this.#objects.values()].filter(({ object }) => !Object.isFrozen(object) || hasEntries(object));
+    this.#likely = this.#open.filter(({ object, values }) => typeof object !== "function" || values?.length !== 0);
   }
 
   /**
    * The name of a variable that has changed since the module was loaded; `undefined` if none has.
    *
-   * @param isQuick - whether hidden fields and the names of fields are left out, for a check after each call
+   * @param isQuick - for a check after each call, which leaves out hidden fields, the names of fields, and new fields of
+   * functions and built-in objects
    */
   findChanged(isQuick = false): string | undefined {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
     const hasChanged = ({ object, parts, values }: Description): boolean =>
       isQuick && values !== null ? hasOtherValues(object, values) : differ(listParts(object), parts);
-    return this.#iterator ?? assigned?.[0] ?? this.#open.find(hasChanged)?.name;
+    const extended = isQuick ? undefined : this.#builtIns.find(({ object, keys }) => differ(Object.keys(object), keys));
+    return (
+      this.#iterator ?? extended?.name ?? assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name
+    );
   }
 }
 

@@ -87,6 +87,11 @@ test.for(hidden)("there is no yes if %s", async ([, variation, reason]) => {
 test.for<readonly [place: string, top: string, condition: string]>([
   ["a regular expression", "const memo = /a/g;", "!memo.test('a'.repeat(1e5))"],
   ["a field of a function", "const memo = () => {};", "(memo.count = (memo.count ?? 0) + 1) > 1e5"],
+  ["a variable of a block", "let memo; { let count = 0; memo = () => ++count; }", "memo() > 1e5"],
+  ["a parameter of a short arrow", "const memo = ((count) => () => ++count)(0);", "memo() > 1e5"],
+  ["a variable of a loop", "let memo; for (let count of [0]) memo = () => ++count;", "memo() > 1e5"],
+  ["a variable of a case", "let memo; switch (1) { case 1: let count = 0; memo = () => ++count; }", "memo() > 1e5"],
+  ["a variable of a static block", "class Memo { static { let n = 0; Memo.f = () => ++n; } }", "Memo.f() > 1e5"],
   ["a new field of Math", "", "(Math.refusals = (Math.refusals ?? 0) + 1) > 1e5"],
   ["an object on JSON", "JSON.memo = { count: 0 };", "++JSON.memo.count > 1e5"],
   ["a generator", "const memo = (function* () { for (let i = 0; i < 1e5; i++) yield i; })();", "memo.next().done"],
