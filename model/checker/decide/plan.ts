@@ -20,7 +20,7 @@ import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
 import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
 import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts";
-import { huntBeyondBounds, huntBriefly, huntLonger } from "./steps/hunt.ts";
+import { huntBeyondBounds, huntBriefly, huntLonger, huntWitnesses } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
 import { watchOneTerm, watchOneTermFirst, watchOneTermUnlessDeclared } from "./steps/one-term.ts";
@@ -31,6 +31,7 @@ type Plan = readonly (readonly [step: Step, where: "once" | "required" | "all"])
 
 const usualPlan: Plan = [
   [watchOneTermFirst, "once"],
+  [huntWitnesses, "once"],
   [recallAllTerms, "required"],
   // 1. A fixed number of states. Small models end here, with shortest counterexamples.
   [searchFirstLevels, "required"],

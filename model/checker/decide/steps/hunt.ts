@@ -15,7 +15,7 @@ import { hasRoot } from "../../state-space/state-space.ts";
 import { withFairness } from "../epoch-graphs.ts";
 import { emptySearch } from "../evidence.ts";
 import { areAlike } from "../facts.ts";
-import type { Inquiry } from "../inquiry.ts";
+import type { Inquiry, Question } from "../inquiry.ts";
 import type { Rung } from "../questions.ts";
 
 /** A step of another program takes about as long as this many moves, or this many if it must repeat the whole run. */
@@ -31,7 +31,15 @@ export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
   yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
 }
 
-/** The same as a test of default bounds. */
+/** If only witnesses are open, a few runs reach them far sooner than a search breadth first. */
+export function* huntWitnesses(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+  const isWitness = ({ name }: Claim): boolean => inquiry.claims.some(({ witness }) => witness?.name === name);
+  // An example should be a shortest one.
+  if (claims.length === 0 || !claims.every(isWitness) || inquiry.options.examples === true) return;
+  yield* takeRuns(inquiry, listGrounds(inquiry, [rung]), inquiry.budget.moves, 1);
+}
+
+/** A few runs as a test of default bounds. */
 export function* huntBeyondBounds(inquiry: Inquiry): Generator<Progress, void> {
   if (inquiry.hasDefaultBounds) yield* huntBriefly(inquiry);
 }
