@@ -6,7 +6,7 @@ import { farRaise } from "../checker/reduction/epochs/gaps.ts";
 import { shiftBy } from "../checker/state-space/epochs.ts";
 import type { Epochs, Places } from "./guess.ts";
 import type { Place } from "./places.ts";
-import { type Maker, mapNumbers, mayBeEpoch } from "./values.ts";
+import { type Maker, mapNumbers, mayBeEpoch, opaque } from "./values.ts";
 
 /** A value with each of its epochs replaced. */
 export function shiftEpochs(value: unknown, root: Place, epochs: Epochs, shift: PlacedShift): unknown {
@@ -16,7 +16,7 @@ export function shiftEpochs(value: unknown, root: Place, epochs: Epochs, shift: 
 /** The same for one number. Its remainder stays. */
 export function shiftNumber(number: unknown, place: Place, epochs: Epochs, shift: PlacedShift): unknown {
   const period = epochs.get(place);
-  if (period === undefined || !mayBeEpoch(number)) return number;
+  if (period === undefined || period === opaque || !mayBeEpoch(number)) return number;
   return period * shift(Math.floor(number / period), place) + (number % period);
 }
 

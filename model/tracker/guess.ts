@@ -22,7 +22,7 @@
 import { mostListEntries } from "../checker/all-epochs/index.ts";
 import { type Place, type Role, roots } from "./places.ts";
 import type { Wish } from "./sealed.ts";
-import { type Maker, mapNumbers, mayBeEpoch, mostFirstEpoch, mostPeriod, plainMaker } from "./values.ts";
+import { type Maker, mapNumbers, mayBeEpoch, mostFirstEpoch, mostPeriod, opaque, plainMaker } from "./values.ts";
 
 /** A place with this many different numbers is seen to grow. No counter with fewer is worth a guess. */
 const manyNumbers = 12;
@@ -108,10 +108,16 @@ export class Guess {
     const isSparse =
       numbers.some((number) => number >= period) &&
       new Set(numbers.map((number) => number % period)).size <= mostRemainders / 2;
-    if (period > mostPeriod || (isDivisor && period > mostRemainders && !isSparse)) return false;
+    if (period === opaque || period > mostPeriod || (isDivisor && period > mostRemainders && !isSparse)) return false;
     this.#periods.set(place, period);
     this.#places = null;
     return true;
+  }
+
+  /** Takes the epoch of `leadership` as opaque. */
+  hideEpoch(): void {
+    this.#periods.set(roots.epoch, opaque);
+    this.#places = null;
   }
 
   /**

@@ -5,7 +5,8 @@
  * 2. It needs more than was known. The call is then traced, since a number that was taken as plain may be an epoch. If the
  *    places or their periods change, all needs are forgotten, because they may have come from the wrong ones. Otherwise the
  *    needs grow.
- * 3. It has an obstacle that no better guess removes.
+ * 3. It has an obstacle that no better guess removes. If that only leads to the epoch of `leadership`, as in
+ *    `epoch: round << 8`, this epoch is opaque from then on, and the obstacle is one of the claims that read it.
  *
  * **Invariant.** {@link Learner.epochs} stays the same object as long as all checks so far were made with these places. A
  * search that sees another one must begin again.
@@ -17,6 +18,7 @@ import type { Epochs, Guess } from "./guess.ts";
 import { Needs } from "./needs.ts";
 import { type Place, roots } from "./places.ts";
 import type { Uses } from "./sealed.ts";
+import { opaque } from "./values.ts";
 
 /** A search that begins again more often than this has places without end. */
 export const mostBeginnings = 100;
@@ -26,6 +28,7 @@ export class Learner {
   readonly guess: Guess;
   #needs = new Needs();
   #epochs: Epochs;
+  #whyOpaque: string | null = null;
 
   constructor(copy: TrackedCopy, guess: Guess) {
     this.#copy = copy;
@@ -40,6 +43,11 @@ export class Learner {
   /** The places for which the needs were found. */
   get epochs(): Epochs {
     return this.#epochs;
+  }
+
+  /** Why the epoch of `leadership` is opaque, as a clause; `null` if it is followed. */
+  get whyOpaque(): string | null {
+    return this.#whyOpaque;
   }
 
   /** The names of the fields of a state that hold epochs. */
@@ -59,6 +67,7 @@ export class Learner {
       return uses;
     }
     const { place, wish } = uses.obstacle;
+    if (place === roots.epoch && call.kind === "claim" && this.#whyOpaque !== null) return this.#whyOpaque;
     // One claim must not change the epochs of all others.
     const isOfProtocol = call.kind !== "claim";
     const mayWish = wish !== undefined && (isOfProtocol || wish.place.root.path === "history");
@@ -67,7 +76,15 @@ export class Learner {
     const obstacle = this.#copy.describe(call, this.#epochs, uses);
     const end = Math.max(uses.special, wish?.factor ?? -1);
     const isRuledOut = isOfProtocol && place !== undefined && this.guess.ruleOut(place, obstacle, end);
-    return isRuledOut && this.adoptPlaces() ? this.check(call) : obstacle;
+    if (!isRuledOut && call.kind === "leadership") this.#tryOpaque(call, obstacle);
+    return isOfProtocol && this.adoptPlaces() ? this.check(call) : obstacle;
+  }
+
+  /** Hides the epoch of `leadership`, if a call then has no obstacle. */
+  #tryOpaque(call: Call, obstacle: string): void {
+    if (this.#copy.check(call, new Map([...this.#epochs, [roots.epoch, opaque]])).obstacle !== null) return;
+    this.#whyOpaque ??= obstacle;
+    this.guess.hideEpoch();
   }
 
   /** Takes the guessed places of epochs. Returns whether they are new. */

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { tolerance } from "./needs.ts";
 import { roots } from "./places.ts";
-import { noteUses, problems, seal, Uses } from "./sealed.ts";
+import { formOf, noteUses, problems, seal, Uses } from "./sealed.ts";
 import { compileRewritten } from "./test/programs.ts";
 
-/** What an expression needs, with the epochs 4 and 6 as `a` and `b`. */
+/** What an expression and the reading of its result need, with the epochs 4 and 6 as `a` and `b`. */
 function findUses(expression: string): Uses {
   const run = compileRewritten(`(function (note, a, b) { return ${expression}; })`);
   const uses = new Uses(tolerance);
-  noteUses(uses, () => run([seal(4, roots.state), seal(6, roots.message)]));
+  noteUses(uses, () => run([seal(4, roots.state), seal(6, roots.message)]).map(formOf));
   return uses;
 }
 

@@ -15,7 +15,7 @@
  * | it is divided by a divisor of its period | `Math.floor(a / 3)` | the same |
  * | its remainder by such a divisor | `a % 3` | nothing: the result is plain, since the offset decides it |
  * | a text is added | `"term " + a` | nothing: the result is a sealed text |
- * | anything else | `a + b`, `2 ** a` | an obstacle |
+ * | any other computation | `a + b`, `2 ** a` | nothing: the result is opaque |
  *
  * Each comparison is also noted as a test. No epoch is negative. So `a >= 0` and `a > -1` are always true, and make no epoch
  * special. The same goes for a comparison with `Infinity` or `Number.MAX_SAFE_INTEGER`: see `beyondEpochs`.
@@ -24,11 +24,13 @@ import { wishCommonPeriod, wishMultiple } from "./periods.ts";
 import {
   currentUses,
   derive,
+  deriveOpaque,
   type Form,
   formOf,
   isSealed,
   isSealedText,
   noteObstacle,
+  peek,
   problems,
   type Sum,
   unseal,
@@ -140,16 +142,19 @@ export function compute(
   if (!isSealed(left) && !isSealed(right)) return computations[operator](left as number, right as number);
   if (operator === "+" && [left, right].some((one) => typeof one === "string" || isSealedText(one)))
     return writeText([left, right], ([start, end]) => (start as string) + (end as string));
-  const one = formOf(left);
-  const other = formOf(right);
+  const one = peek(left);
+  const other = peek(right);
+  const operands = [one, other].filter((form) => form !== undefined);
   const value = computations[operator]((one?.value ?? left) as number, (other?.value ?? right) as number);
   // In `self + round * 3`, the result belongs with the round.
   const source = other !== undefined && (one === undefined || one.place.role === "process") ? other : one!;
   const sum = findSum(operator, one ?? left, other ?? right, source);
-  if (sum !== null) return operator === "%" ? value : derive(source, value as number, sum);
+  if (sum !== null && operands.every(({ problem }) => problem === undefined))
+    return operator === "%" ? value : derive(source, value as number, sum);
+  // The guess learns from a sealed result where it goes. A remainder is no epoch.
+  if (typeof value === "number" && operator !== "%") return deriveOpaque(source, value, operands);
   unseal(one === undefined ? right : left, typeof value === "string" ? problems.conversion : problems.size);
-  // The result stays sealed, so that the guess learns where it goes. A remainder is no epoch.
-  return typeof value === "number" && operator !== "%" ? derive(source, value) : value;
+  return value;
 }
 
 /**

@@ -3,10 +3,11 @@ import { type Kind, tolerance } from "./needs.ts";
 import { wishCommonPeriod } from "./periods.ts";
 import { type Place, roots } from "./places.ts";
 import { currentUses, type Form, formOf, noteObstacle, problems, type Wish } from "./sealed.ts";
-import { beyondEpochs, mayBeEpoch } from "./values.ts";
+import { beyondEpochs, mayBeEpoch, opaque } from "./values.ts";
 
 /** @param period - that of the place; `undefined` if it holds no epochs */
 export function checkResult(number: unknown, place: Place, period: number | undefined, kind: Kind): void {
+  if (period === opaque) return;
   const form = formOf(number);
   if (form === undefined) checkPlain(number as number, place, period);
   else checkSealed(form, place, period, kind);

@@ -12,7 +12,8 @@
  * The period is 1, unless the code packs a process into its epochs. In a place with the period 3, the ballot 14 is the
  * epoch 4 with the offset 2. So the searches abstract only from the 4, and the remainder stays an ordinary number.
  *
- * A text that contains a sealed number is sealed, too: see `texts.ts`.
+ * Any other result, such as `term << 8`, is *opaque*: it may be passed on, but to read it or to return it is an obstacle. So is
+ * a text that contains a sealed number: see `texts.ts`.
  *
  * **Invariant.** A call without an obstacle takes the same path with any other epochs, under two conditions. The epochs up
  * to `special` stay as they are. And the difference of any two, the special ones included, stays the same, or it is above
@@ -36,8 +37,10 @@ export interface Sum {
 
 /** What a sealed number stands for. */
 export interface Form extends Sum {
-  /** A sealed text has a string here, and its sum means nothing. */
+  /** A sealed text has a string here. */
   readonly value: number | string;
+  /** Set if it is opaque: the problem of the obstacle. Its sum then means nothing. */
+  readonly problem?: string | undefined;
   /** Where its epoch was in the input. */
   readonly place: Place;
   /** The uses of the call that has made it. */
@@ -177,19 +180,24 @@ export function seal(value: number, place: Place, period = 1): object {
   return create({ value, period, plus, minus: 0, offset: value % period, place, call: running });
 }
 
+/** A number of the input that is made of epochs in an unknown way. */
+export function sealOpaque(value: number, place: Place): object {
+  return create({ value, problem: problems.size, period: 1, plus: 0, minus: 0, offset: 0, place, call: running });
+}
+
 /** Whether a value is a sealed number or a sealed text. */
 export function isSealed(any: unknown): boolean {
   return typeof any === "object" && forms.has(any as object);
 }
 
-/** What a value stands for; `undefined` unless it is sealed. For a text, this is an obstacle. */
+/** What a value stands for; `undefined` unless it is sealed. For an opaque one, this is an obstacle. */
 export function formOf(any: unknown): Form | undefined {
   const form = peek(any);
-  if (typeof form?.value === "string") running.noteObstacle(problems.conversion, form.place, { stack: form.stack });
+  if (form?.problem !== undefined) running.noteObstacle(form.problem, form.place, { stack: form.stack });
   return form;
 }
 
-/** The same without that obstacle, for a use that does not read the text. */
+/** The same without that obstacle, for a use that does not read the value. */
 export function peek(any: unknown): Form | undefined {
   const form = typeof any === "object" ? forms.get(any as object) : undefined;
   if (form !== undefined && form.call !== running) noteObstacle(problems.kept, form.place);
@@ -210,7 +218,20 @@ export function unseal(any: unknown, problem: string = problems.size): unknown {
 
 /** The result of an operation on a sealed number. */
 export function derive(from: Form, value: number | string, { period, plus, minus, offset }: Sum = from): object {
-  return create({ value, period, plus, minus, offset, place: from.place, call: running, stack: running.takeStack() });
+  const { place } = from;
+  const problem = typeof value === "string" ? problems.conversion : from.problem;
+  return create({ value, problem, period, plus, minus, offset, place, call: running, stack: running.takeStack() });
+}
+
+/**
+ * A result that no sum describes. It names the first operation that was not followed.
+ *
+ * @param operands - the forms of the sealed ones
+ */
+export function deriveOpaque(from: Form, value: number, operands: readonly Form[]): object {
+  const own = { problem: operands[0]!.minus > 0 ? problems.distance : problems.size, stack: running.takeStack() };
+  const { problem, stack } = operands.find((form) => form.problem !== undefined) ?? own;
+  return create({ ...from, value, problem, stack, call: running });
 }
 
 /** The uses of the call that is running. */

@@ -18,7 +18,7 @@ import type { Model } from "../../spec/model.ts";
 import { copyWith } from "../../spec/plain-state.ts";
 import type { Rename } from "../../spec/symmetry.ts";
 import type { ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
-import type { Setting, Tracking } from "../checker/all-epochs/index.ts";
+import { readsNoEpoch, type Setting, type Tracking } from "../checker/all-epochs/index.ts";
 import { farRaise } from "../checker/reduction/epochs/gaps.ts";
 import { shiftBy } from "../checker/state-space/epochs.ts";
 import type { StateSpace } from "../checker/state-space/state-space.ts";
@@ -78,6 +78,7 @@ export class FollowedSearch implements Tracking {
   }
 
   get period(): number {
+    if (this.#learner.whyOpaque !== null) throw giveUp(this.#learner.whyOpaque);
     return this.#settled.places.epochs.get(roots.epoch)!;
   }
 
@@ -119,6 +120,9 @@ export class FollowedSearch implements Tracking {
     const followed = predicates.filter((_, i) => (asking.untested & (1 << i)) === 0);
     const stranger = followed.find(({ holds, history }) => ![holds, history?.next ?? holds].every(this.#copy.has));
     if (stranger !== undefined) throw new ClaimRefusal("tracker-stranger", stranger.name, "it is not in the file");
+    const { whyOpaque } = this.#learner;
+    const reader = predicates.find((claim) => !followed.includes(claim) && !readsNoEpoch(claim));
+    if (whyOpaque !== null && reader !== undefined) throw new ClaimRefusal("tracker-claim", reader.name, whyOpaque);
     this.#watched.push({ space, calls: new NewCalls(space.protocol), histories: new NewHistoryCalls(space, followed) });
     asking.tests.push({
       run: (index, answer, situation) => {

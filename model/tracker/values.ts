@@ -53,6 +53,9 @@ export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: M
  */
 export const beyondEpochs: number = 2 ** 52;
 
+/** In place of a period: the epoch of `leadership` is opaque. No claim may read it. */
+export const opaque = 0;
+
 /** The longest period. */
 export const mostPeriod: number = 2 ** 10;
 

@@ -14,10 +14,13 @@ import { latestLeaders } from "./latest-leaders.ts";
  */
 export function isCommon(claim: Claim, nodes: number): boolean {
   const positions = Array.from({ length: nodes }, (_, position) => position);
-  const common = [
-    ...[somebodyLeads, atMostOneLeads(), oneLeadsForGood(), oneLeadsAgainAndAgain(), oneCanLeadAgain()],
-    ...positions.flatMap((position) => [noRefusedLeaderStays(position), noOutdatedLeaderStays(position)]),
-  ];
+  const ofStores = positions.flatMap((position) => [noRefusedLeaderStays(position), noOutdatedLeaderStays(position)]);
   const isStandIn = claim.history !== undefined && identify(claim.history) === identify(latestLeaders);
-  return isStandIn || common.some((known) => isSameClaim(known, claim));
+  return isStandIn || readsNoEpoch(claim) || ofStores.some((known) => isSameClaim(known, claim));
+}
+
+/** Whether it is one of those that only count the leaders. */
+export function readsNoEpoch(claim: Claim): boolean {
+  const counting = [somebodyLeads, atMostOneLeads(), oneLeadsForGood(), oneLeadsAgainAndAgain(), oneCanLeadAgain()];
+  return counting.some((known) => isSameClaim(known, claim));
 }

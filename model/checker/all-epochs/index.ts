@@ -47,6 +47,7 @@ import { findStandIn } from "./latest-leaders.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
 import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
+export { readsNoEpoch } from "./common-claims.ts";
 export { withTrackedEpochs } from "./declare.ts";
 export { mostListEntries } from "./lengths.ts";
 export {

@@ -44,7 +44,7 @@ export interface Tracking {
   readonly model: Model;
   /** The names of the fields that hold epochs. */
   readonly fields: readonly string[];
-  /** That of the epochs of leaderships. The functions of {@link model} count in whole periods. */
+  /** That of the epochs of leaderships; an obstacle if they have none. The functions of {@link model} count in whole periods. */
   readonly period: number;
   /** A claim whose history variable can be shifted and renamed. */
   adapt(claim: Claim): Claim;

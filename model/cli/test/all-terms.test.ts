@@ -109,6 +109,17 @@ test("if the tracker gives up, the report names the expression, its line and the
   expect(out).not.toContain("for all terms");
 });
 
+test("a shifted epoch costs only the claim that reads it", { tags: "long" }, async () => {
+  const protocol =
+    "leadership: ({ self }, { term, role }) => ({ leader: role === 'leader' ? self : null, epoch: term << 8 })";
+  const claims = "atMostOneLeads(), oneLeaderPerEpoch()";
+  const { status, byClaim } = await check(...save("shifted", { ...following, protocol, claims }));
+  expect(status).toBe(3);
+  expect(byClaim["at most one leads"]).toMatchObject({ verdict: "holds", trackedFields: ["term"] });
+  expect(byClaim["one leader per epoch"]!.verdict).not.toBe("holds");
+  expect(byClaim["one leader per epoch"]!.obstacle).toContain("`term << 8` in shifted.mjs");
+});
+
 describe("a request that looks at the size of a term", { tags: "long" }, () => {
   const obstacle = "`voter.term >= 100_000` in compact.mjs:2 depends on the size of a term";
 

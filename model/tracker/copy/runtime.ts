@@ -1,6 +1,6 @@
 /** What the rewritten script calls. `rewrite.ts` says where. */
 import { compute, operators, testTruth } from "../operators.ts";
-import { isSealed, noteObstacle, peek, unseal } from "../sealed.ts";
+import { formOf, isSealed, isSealedText, noteObstacle, peek, unseal } from "../sealed.ts";
 import { joinTexts, toText } from "../texts.ts";
 import { keepNumber } from "./followed.ts";
 import { noteIdentity } from "./identity.ts";
@@ -45,6 +45,10 @@ function increase(value: unknown, by: number): unknown {
 function cloneByJson(json: JSON, value: unknown): unknown {
   const sealed: unknown[] = [];
   const key = "\0sealed";
-  const text = json.stringify(value, (_, part: unknown) => (isSealed(part) ? { [key]: sealed.push(part) - 1 } : part));
+  const text = json.stringify(value, (_, part: unknown) => {
+    // An opaque number may be infinite, and then becomes `null`.
+    const form = isSealedText(part) ? peek(part) : formOf(part);
+    return form === undefined ? part : { [key]: sealed.push(part) - 1 };
+  });
   return json.parse(text, (_, part) => (part?.[key] === undefined ? part : sealed[part[key]]));
 }

@@ -27,8 +27,8 @@ import type { Epochs } from "../guess.ts";
 import { tolerance } from "../needs.ts";
 import { elsewhere, type Place } from "../places.ts";
 import { checkResult } from "../results.ts";
-import { formOf, noteUses, seal, setClassOfNumbers, type Tolerance, Uses } from "../sealed.ts";
-import { type Maker, mapNumbers, mayBeEpoch, type Replace } from "../values.ts";
+import { formOf, noteUses, peek, seal, sealOpaque, setClassOfNumbers, type Tolerance, Uses } from "../sealed.ts";
+import { type Maker, mapNumbers, mayBeEpoch, opaque, type Replace } from "../values.ts";
 import { type Bundle, exportsName, isOfLibrary } from "./bundle.ts";
 import { allowedGlobals, Realm } from "./realm.ts";
 import { rewrite, runtimeName } from "./rewrite.ts";
@@ -155,11 +155,12 @@ export class TrackedCopy {
   #repeat(call: Call, { realm, functions, maker }: Instance, sealing: Sealing, uses: Uses): unknown {
     const sealSome: Replace = (number, place) => {
       const period = sealing.findPeriod(place);
+      if (period === opaque) return sealOpaque(number as number, place);
       return period !== undefined && mayBeEpoch(number) ? seal(number, place, period) : number;
     };
     const open: Replace = (number, place) => {
       sealing.noteResult(number, place, uses);
-      return formOf(number)?.value ?? number;
+      return peek(number)?.value ?? number;
     };
     const border: Border = {
       enter: (value, place) => mapNumbers(value, place, sealSome, maker),

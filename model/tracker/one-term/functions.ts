@@ -96,6 +96,7 @@ export class Functions {
     this.#repeats.push(callReally);
     const codes = new Map<Uses, Coded>();
     const uses = this.#learner.check(this.#addCoding(describeCall(name, cluster, given, callReally()), codes));
+    if (this.#learner.whyOpaque !== null) throw giveUp(this.#learner.whyOpaque);
     if (this.#learner.epochs !== this.shapes.epochs) throw learned();
     if (typeof uses === "string") throw giveUp(uses);
     if (uses.hasComparedObjects) throw giveUp(`the function ${name} compares two stored objects by identity`);

@@ -79,10 +79,11 @@ function subtract(epochs: readonly number[], plus: number, minus: number): numbe
   return (epochs[plus - 1] ?? 0) - (epochs[minus - 1] ?? 0);
 }
 
-/** Whether a plain value is the one that a noted value stands for with other epochs. A sealed text may be any text. */
+/** Whether a plain value is the one that a noted value stands for with other epochs. An opaque one may be any of its type. */
 function standsFor(value: unknown, form: Form | undefined, others: readonly number[], plain: unknown): boolean {
   if (form === undefined) return Object.is(plain, value) || plain === value;
   if (typeof form.value === "string") return typeof plain === "string" && plain !== "";
+  if (form.problem !== undefined) return typeof plain === "number";
   return Math.abs((plain as number) - form.period * subtract(others, form.plus, form.minus) - form.offset) < 1e-9;
 }
 

@@ -607,6 +607,16 @@ export const shortcuts: readonly Shortcut[] = [
     ],
   },
   {
+    name: "opaque epochs",
+    // A result that the tracker cannot follow may become the epoch of `leadership`. Then nothing may read it.
+    test: "../../tracker/test/opaque.test.ts",
+    weakened: [
+      [operators, " && operands.every(({ problem }) => problem === undefined)", ""],
+      [tracking, "whyOpaque !== null && reader !== undefined", "false"],
+      [trackedCopy, "return sealOpaque(number as number, place);", "return number;"],
+    ],
+  },
+  {
     name: "one term: claims",
     // A claim about one process is asked in each view and each step that a run can have. Its source shows that it is one.
     test: "../../tracker/one-term/test/claims.test.ts",
