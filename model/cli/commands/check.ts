@@ -309,7 +309,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const warning = endless.note(progress, now);
     return warning === null ? null : [...wrapped(warning, terminal.width), ""].join("\n");
   };
-  const provisional = new ProvisionalVerdicts(terminal);
+  const provisional = new ProvisionalVerdicts(terminal, scenario.nodes);
   const watching: Watching = {
     isAsked: given.progress,
     ...(hasLimit && { warn }),

@@ -128,13 +128,14 @@ function findOutlook({ entry, decision }: Found["faults"][number], name: string)
 function describeFault({ entry, decision }: Found["faults"][number], claims: Found["claims"]): Explored {
   const { verdicts, stopped, covered } = decision;
   const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
-  const { scenario, states, cut, relativeEpochs } = asWidest(decision);
+  const { scenario, states, cut, relativeEpochs, isOneTerm } = asWidest(decision);
   // The searches with requests keep no counts. The page only asks whether a bound was reached.
   const leastCut = Math.max(cut, Number(verdicts.some(isCutWithRequests)));
   return {
     ...{
       scenario,
       states: covered?.states ?? states,
+      ...(isOneTerm && covered === undefined && { isLocal: true }),
       cut: leastCut,
       relativeEpochs,
       ...(!isBounded && verdicts.some(({ trackedFields }) => trackedFields) && { hasAllTerms: true }),

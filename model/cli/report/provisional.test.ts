@@ -10,7 +10,7 @@ const holding: Verdict = { claim: "safe", kind: "always", verdict: "holds", clai
 
 test("a log gets verdicts that have stood for a while, once, and again if they change", () => {
   const logged: string[] = [];
-  const provisional = new ProvisionalVerdicts({ width: 80, log: (text) => logged.push(text) });
+  const provisional = new ProvisionalVerdicts({ width: 80, log: (text) => logged.push(text) }, 3);
   const wait = (...times: readonly number[]): void => times.forEach((now) => void provisional.log(now));
   wait(0, 5_000);
   provisional.note([holding]);
@@ -20,20 +20,20 @@ test("a log gets verdicts that have stood for a while, once, and again if they c
   provisional.note([{ ...holding, verdict: "violated" }]);
   wait(10_000, 11_000);
   expect(logged).toEqual([
-    "Provisional: “safe” holds. Still searching.",
-    "Provisional: “safe” is violated. Still searching.",
+    "Provisional, for 3 processes: “safe” holds. Still searching.",
+    "Provisional, for 3 processes: “safe” is violated. Still searching.",
   ]);
 });
 
 test("a claim whose witness has not been reached so far is left out", () => {
-  const provisional = new ProvisionalVerdicts({ width: 80 });
+  const provisional = new ProvisionalVerdicts({ width: 80 }, 3);
   provisional.note([{ ...holding, notTested: { witness: "somebody leads" } }]);
   expect(provisional.listLines()).toEqual([]);
 });
 
 test("a terminal shows them above the progress line, without a tick, and removes them in the end", async () => {
   const shown: (string | null)[] = [];
-  const provisional = new ProvisionalVerdicts({ width: 80 });
+  const provisional = new ProvisionalVerdicts({ width: 80 }, 3);
   function* search(): Generator<Progress, void> {
     provisional.note([holding, { ...holding, claim: "open", verdict: "undecided" }]);
     yield { states: 7, transitions: 9, depth: 1, frontier: 1 };

@@ -1,6 +1,7 @@
 /** Shows the verdicts that are known while further searches run. These can still change any of them. */
 import type { Verdict } from "../../checker/index.ts";
 import { columns, padded, wrapped } from "../../output/text/layout.ts";
+import { counted } from "../../output/text/words.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { tally } from "./result.ts";
 import { nameOf } from "./verdicts.ts";
@@ -11,12 +12,15 @@ const patience = 700;
 /** A terminal shows them above the progress line until the report replaces both. A log gets a sentence. */
 export class ProvisionalVerdicts {
   readonly #terminal: Pick<Terminal, "log" | "width">;
+  /** A later run with more processes may violate what holds so far. */
+  readonly #label: string;
   #verdicts: readonly Verdict[] = [];
   #tally = "";
   #due = Number.POSITIVE_INFINITY;
 
-  constructor(terminal: Pick<Terminal, "log" | "width">) {
+  constructor(terminal: Pick<Terminal, "log" | "width">, nodes: number) {
     this.#terminal = terminal;
+    this.#label = `Provisional, for ${counted(nodes, "process", "processes")}`;
   }
 
   /** Takes the verdicts so far; a claim may have none yet. */
@@ -33,7 +37,7 @@ export class ProvisionalVerdicts {
     const lines = this.#verdicts.map(
       (one) => `  ${padded(`${nameOf(one)}:`, width)} ${one.notTested === undefined ? one.verdict : "not tested"}`,
     );
-    return ["Provisional, while further searches run:", ...lines];
+    return [`${this.#label}, while further searches run:`, ...lines];
   }
 
   /**
@@ -49,6 +53,6 @@ export class ProvisionalVerdicts {
     this.#tally = text;
     if (now < this.#due || text === "") return;
     this.#due = Number.POSITIVE_INFINITY;
-    log(wrapped(`Provisional: ${text}. Still searching.`, width).join("\n"));
+    log(wrapped(`${this.#label}: ${text}. Still searching.`, width).join("\n"));
   }
 }

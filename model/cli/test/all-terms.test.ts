@@ -65,6 +65,14 @@ describe("a correct election", () => {
     expect(page).toContain("*All terms* means any number of elections");
   });
 
+  test("has a page that says whose states the search for one term counts", { tags: "long" }, async () => {
+    const pages = join(directory, "one-term");
+    const file = save("per-epoch", { ...following, claims: "oneLeaderPerEpoch()" });
+    expect((await run("docs", ...file, "--crisis", "slow-network", "--out", pages)).status).toBe(0);
+    const page = readFileSync(join(pages, readdirSync(pages).find((name) => name.endsWith(".md"))!), "utf8");
+    expect(page).toMatch(/^\| \*\*slow network\*\*.*\| \d+ of single processes \|$/m);
+  });
+
   test("may be an unchanged copy of Raft", { tags: ["long", "gate"] }, async () => {
     expect((await run("new", "raft.ts", "--from", "raft")).status).toBe(0);
     const { status, out } = await run("check", "./raft.ts");

@@ -190,7 +190,7 @@ export function writeScenarios(
   const rows = faults.map((one) => [
     `**${one.name}**: ${one.words}`,
     escapeText(listOwn(one).join(", ")),
-    grouped(one.states),
+    `${grouped(one.states)}${one.isLocal === true ? " of single processes" : ""}`,
   ]);
   // The table of results has no tick for these, so their ticks stand here.
   const untestedByFaults = listUntestedByFaults({ claims, explored });

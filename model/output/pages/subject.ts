@@ -44,6 +44,8 @@ export interface Explored {
   /** Set if its verdicts are for all terms, which the checker has followed through the code. */
   readonly hasAllTerms?: boolean;
   readonly states: number;
+  /** Set if `states` counts those of single processes, as the search for one term does. */
+  readonly isLocal?: boolean;
   /** How many successors a bound cut off. */
   readonly cut: number;
   /** Why it ended before all states were explored, if it did. */
