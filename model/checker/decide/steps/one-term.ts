@@ -37,9 +37,9 @@ export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
   for (const [{ name }, obstacle] of obstacles) inquiry.refusals.withoutTiming.set(name, obstacle);
 }
 
-/** With timing, the graph for all terms is another way to a yes. */
-function chooseWork({ given, budget }: Inquiry): number {
-  return given.scenario.timing === "timely" ? budget.oneTerm / 5 : budget.oneTerm;
+/** With timing, the graph for all terms is another way to a yes. But the page of an algorithm shows that this one ends. */
+function chooseWork({ given, budget, options }: Inquiry): number {
+  return given.scenario.timing === "timely" && options.fitted === undefined ? budget.oneTerm / 5 : budget.oneTerm;
 }
 
 /** Adds the yeses to the findings, and returns why other claims have none. */
