@@ -15,7 +15,8 @@
  * | it is divided by a divisor of its period | `Math.floor(a / 3)` | the same |
  * | its remainder by such a divisor | `a % 3` | nothing: the result is plain, since the offset decides it |
  * | a text is added | `"term " + a` | nothing: the result is a sealed text |
- * | any other computation | `a + b`, `2 ** a` | nothing: the result is opaque |
+ * | any other sum, product or operation on bits | `a + b`, `a << 8` | nothing: the result is opaque |
+ * | anything else | `2 ** a` | an obstacle |
  *
  * Each comparison is also noted as a test. No epoch is negative. So `a >= 0` and `a > -1` are always true, and make no epoch
  * special. The same goes for a comparison with `Infinity` or `Number.MAX_SAFE_INTEGER`: see `beyondEpochs`.
@@ -151,10 +152,16 @@ export function compute(
   const sum = findSum(operator, one ?? left, other ?? right, source);
   if (sum !== null && operands.every(({ problem }) => problem === undefined))
     return operator === "%" ? value : derive(source, value as number, sum);
+  // Any other result might become NaN, which a list or a set finds without reading it.
+  const isInteger = !["/", "%", "**"].includes(operator) && [left, right].every(isIntegerOperand);
+  if (!isInteger)
+    unseal(one === undefined ? right : left, typeof value === "string" ? problems.conversion : problems.size);
   // The guess learns from a sealed result where it goes. A remainder is no epoch.
-  if (typeof value === "number" && operator !== "%") return deriveOpaque(source, value, operands);
-  unseal(one === undefined ? right : left, typeof value === "string" ? problems.conversion : problems.size);
-  return value;
+  return typeof value === "number" && operator !== "%" ? deriveOpaque(source, value, operands) : value;
+}
+
+function isIntegerOperand(any: unknown): boolean {
+  return Number.isSafeInteger(any) || (isSealed(any) && !isSealedText(any));
 }
 
 /**

@@ -12,7 +12,7 @@
  * The period is 1, unless the code packs a process into its epochs. In a place with the period 3, the ballot 14 is the
  * epoch 4 with the offset 2. So the searches abstract only from the 4, and the remainder stays an ordinary number.
  *
- * Any other result, such as `term << 8`, is *opaque*: it may be passed on, but to read it or to return it is an obstacle. So is
+ * Another integer, such as `term << 8`, is *opaque*: it may be passed on, but to read it or to return it is an obstacle. So is
  * a text that contains a sealed number: see `texts.ts`.
  *
  * **Invariant.** A call without an obstacle takes the same path with any other epochs, under two conditions. The epochs up

@@ -3,10 +3,13 @@ import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import type MagicString from "magic-string";
 
-/** Says whether a node of a bundle comes from a library. esbuild begins each file with a comment that has its path. */
+/**
+ * Says whether a node of a bundle comes from a library. esbuild begins each file with a comment that has its path, and puts
+ * its own helpers before the first.
+ */
 export function findLibraries(code: string, isLibrary: (path: string) => boolean): (node: t.Node) => boolean {
   const files = [...code.matchAll(/^ {2}\/\/ (.+)$/gm)].map(({ index, 1: path }) => [index, isLibrary(path!)] as const);
-  return ({ start }) => files.findLast(([index]) => index < start!)?.[1] ?? false;
+  return ({ start }) => files.findLast(([index]) => index < start!)?.[1] ?? files.length > 0;
 }
 
 /**
@@ -22,6 +25,7 @@ export function nameVariables(
   isOfLibrary: (node: t.Node) => boolean,
 ): void {
   if (node.type === "ClassBody" && !isOfLibrary(node)) namePrivateFields(script, node, variables);
+  if (node.type === "NewExpression" && !isOfLibrary(node)) nameInstance(script, node, variables);
   const patterns = listBound(node).filter((pattern) => !isOfLibrary(pattern));
   // Only an inner function can keep a variable beyond the end of its scope.
   if (patterns.length === 0 || !hasFunction(node)) return;
@@ -48,6 +52,12 @@ function listBound(node: t.Node): readonly t.Node[] {
 function listStatements(node: t.Node): readonly t.Statement[] {
   if (node.type === "SwitchCase") return node.consequent;
   return node.type === "BlockStatement" || node.type === "StaticBlock" ? node.body : [];
+}
+
+/** Its methods may be bound to it, although no variable has it. */
+function nameInstance(script: MagicString, { start, end, callee }: t.NewExpression, variables: string): void {
+  const name = JSON.stringify(`new ${callee.type === "Identifier" ? callee.name : "…"}`);
+  script.prependRight(start!, `(${variables}.addInstance(${name}, `).appendLeft(end!, "))");
 }
 
 /** No description of an object shows these. */

@@ -160,8 +160,8 @@ function rewriteTypeof(script: MagicString, { start, end, argument }: t.UnaryExp
 
 function rewriteAssignment(script: MagicString, node: t.AssignmentExpression): void {
   const { operator, left } = node;
-  if ((operator !== "+=" && operator !== "-=") || !isRepeatable(left)) return;
-  writeCall(script, node, "", ` = ${runtimeName}["${operator[0]}"](${readOriginal(script, left)}, `);
+  if (!/^([-+*&|^]|<<|>>>?)=$/.test(operator) || !isRepeatable(left)) return;
+  writeCall(script, node, "", ` = ${runtimeName}["${operator.slice(0, -1)}"](${readOriginal(script, left)}, `);
 }
 
 function rewriteUpdate(script: MagicString, { start, end, operator, argument, prefix }: t.UpdateExpression): void {

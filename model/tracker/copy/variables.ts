@@ -5,8 +5,8 @@
  * count is high. The rewritten script therefore names the variables of each scope that runs while the module is loaded:
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
- * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * variable of a library is hidden from it.
+ * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind in what
+ * these variables lead to, or in an instance that the module has made. What only a library can reach is hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -32,12 +32,12 @@ export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
-  readonly #builtIns: { readonly name: string; readonly object: object; keys: readonly string[] }[] = [];
+  readonly #builtIns: { readonly name: string; readonly object: object; keys: readonly PropertyKey[] }[] = [];
   /** By variable: its value after loading. */
   #values: readonly unknown[] = [];
   /** All that the variables have led to then. */
   readonly #objects = new Map<unknown, Description>();
-  /** A variable that leads to an iterator. It always counts as changed. */
+  /** A variable that leads to a running iterator. Nothing shows how far that has come, so it always counts as changed. */
   #iterator: string | undefined;
   /** Those that can change. */
   #open: readonly Description[] = [];
@@ -48,9 +48,15 @@ export class Variables {
     this.#readers.push(...Object.entries(readers));
   }
 
+  /** Returns the instance. */
+  addInstance(name: string, instance: unknown): unknown {
+    if (this.isLoading) this.add({ [name]: () => instance });
+    return instance;
+  }
+
   /** Names what the module adds to a built-in object, as in `Math.count = 0`. Call it before the module is loaded. */
   addBuiltIn(name: string, object: object): void {
-    this.#builtIns.push({ name, object, keys: Object.keys(object) });
+    this.#builtIns.push({ name, object, keys: Reflect.ownKeys(object) });
   }
 
   /** Takes the present values as those that must stay. */
@@ -58,9 +64,9 @@ export class Variables {
     this.isLoading = false;
     for (const builtIn of this.#builtIns) {
       const { name, object, keys } = builtIn;
-      builtIn.keys = Object.keys(object);
+      builtIn.keys = Reflect.ownKeys(object);
       for (const key of builtIn.keys.filter((one) => !keys.includes(one)))
-        this.add({ [`${name}.${key}`]: (): unknown => Reflect.get(object, key) });
+        this.add({ [`${name}.${String(key)}`]: (): unknown => Reflect.get(object, key) });
     }
     this.#values = this.#readers.map(([, read]) => readIfSet(read));
     for (const [i, [name]] of this.#readers.entries()) {
@@ -69,8 +75,7 @@ export class Variables {
       for (const part of reached) {
         if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
         addConstant(part as object);
-        // Nothing shows how far it has come.
-        if ("next" in (part as object) && Symbol.iterator in (part as object)) this.#iterator ??= name;
+        if (isRunningIterator(part as object)) this.#iterator ??= name;
         const parts = listParts(part as object);
         this.#objects.set(part, { object: part as object, name, parts, values: listPlainValues(part as object) });
         for (const inner of parts) reached.push(inner);
@@ -90,11 +95,19 @@ export class Variables {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
     const hasChanged = ({ object, parts, values }: Description): boolean =>
       isQuick && values !== null ? hasOtherValues(object, values) : differ(listParts(object), parts);
-    const extended = isQuick ? undefined : this.#builtIns.find(({ object, keys }) => differ(Object.keys(object), keys));
+    const extended = isQuick
+      ? undefined
+      : this.#builtIns.find(({ object, keys }) => differ(Reflect.ownKeys(object), keys));
     return (
       this.#iterator ?? extended?.name ?? assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name
     );
   }
+}
+
+/** Whether it is a built-in iterator with a further value, which this takes from it. Any other has its position in variables. */
+function isRunningIterator(object: object): boolean {
+  const isBuiltIn = types.isGeneratorObject(object) || / Iterator\b/.test(Object.prototype.toString.call(object));
+  return isBuiltIn && (object as Iterator<unknown>).next().done !== true;
 }
 
 function differ(one: readonly unknown[], other: readonly unknown[]): boolean {

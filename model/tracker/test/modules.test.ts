@@ -171,3 +171,16 @@ describe("the tracker gives up on a file that", () => {
     expect(expectObstacle(await trackToy(sketch))).toMatch(obstacle);
   });
 });
+
+test("a CommonJS library may keep a cache in one of its modules", async () => {
+  const model = await trackToy({
+    top: 'import { double } from "./vendor/node_modules/tiny/index.cjs";',
+    on: "Round: (state, { self }) => leadIf(double(self) < 0, state)",
+    files: {
+      "vendor/node_modules/tiny/cache.cjs": "module.exports = new Map();",
+      "vendor/node_modules/tiny/index.cjs":
+        'const cache = require("./cache.cjs"); exports.double = (one) => cache.set(one, 2 * one).get(one);',
+    },
+  });
+  expectYes(model);
+});

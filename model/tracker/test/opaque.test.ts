@@ -18,6 +18,7 @@ test.for([
   "term * 10000 + self",
   "term * 2 ** 20 + term + self",
   "term - 1",
+  "((bits) => ((bits <<= 8), (bits |= self)))(term)",
 ])("a claim that reads no epoch gets a yes with the epoch %s", async (epoch) => {
   const own = 'always("only 1 leads", ({ processes }) => processes.every(({ leadership }) => leadership.leader !== 2))';
   const model = await trackToy({ ...packing(epoch), claims: `atMostOneLeads(), ${own}` });

@@ -2,9 +2,9 @@
  * Gives the model of a small file a tracker, and asks the graph directly. Through the planner, the first search would
  * find a shallow bug by itself, and so hide a false yes.
  */
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 import type { Model } from "../../../spec/model.ts";
@@ -40,7 +40,10 @@ export async function trackText(
     const file = join(directory, "election.ts");
     symlinkSync(findInRepository("node_modules"), join(directory, "node_modules"), "junction");
     writeFileSync(file, text.replace('"interregnum"', JSON.stringify(findInRepository("spec/index.ts"))));
-    for (const [name, other] of Object.entries(files)) writeFileSync(join(directory, name), other);
+    for (const [name, other] of Object.entries(files)) {
+      mkdirSync(dirname(join(directory, name)), { recursive: true });
+      writeFileSync(join(directory, name), other);
+    }
     const model = modelIn({ ...(await import(file)) }, file);
     return await trackModel(model, { file, directory, compilerOptions: {}, offered: offeredImports }, isImported);
   } finally {

@@ -92,12 +92,25 @@ test.for<readonly [place: string, top: string, condition: string]>([
   ["a variable of a loop", "let memo; for (let count of [0]) memo = () => ++count;", "memo() > 1e5"],
   ["a variable of a case", "let memo; switch (1) { case 1: let count = 0; memo = () => ++count; }", "memo() > 1e5"],
   ["a variable of a static block", "class Memo { static { let n = 0; Memo.f = () => ++n; } }", "Memo.f() > 1e5"],
+  [
+    "an instance without a name",
+    "const memo = new (class { n = 0; make() { return () => ++this.n; } })().make();",
+    "memo() > 1e5",
+  ],
+  ["a symbol on globalThis", "", "++(globalThis[Symbol.for('refusals')] ??= { count: 0 }).count > 1e5"],
   ["a new field of Math", "", "(Math.refusals = (Math.refusals ?? 0) + 1) > 1e5"],
   ["an object on JSON", "JSON.memo = { count: 0 };", "++JSON.memo.count > 1e5"],
   ["a generator", "const memo = (function* () { for (let i = 0; i < 1e5; i++) yield i; })();", "memo.next().done"],
   ["an iterator", "const memo = Array.from({ length: 1e5 }).keys();", "memo.next().done"],
 ])("there is no yes if %s counts refusals", async ([, top, condition]) => {
   expect(askOneTerm(await trackAuction({ top, rules: freeIf(condition) }))).toMatch(/calls change it|does not follow/);
+});
+
+test.for<readonly [what: string, top: string, condition: string]>([
+  ["a generator function", "function* none() {}", "[...none()].length > 0"],
+  ["an iterator that has ended", "const all = ((keys) => [...keys].map((key) => key))([1].keys());", "all.length > 1"],
+])("%s counts nothing, and so costs no yes", async ([, top, condition]) => {
+  expect(askOneTerm(await trackAuction({ top, rules: freeIf(condition) }))).toBe(yes);
 });
 
 describe("the identity of a stored object", () => {
