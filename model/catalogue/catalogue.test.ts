@@ -15,6 +15,7 @@ import { traceLines } from "../output/trace/lines.ts";
 import type { NonClaim } from "./entry.ts";
 import { exploringOnFifo, optionsOf } from "./explore-entry.ts";
 import { catalogue, type Entry, pinOf } from "./index.ts";
+import { countKnownRuns } from "./known-runs.ts";
 import { nonClaims } from "./non-claims.ts";
 import { pinnedFile, recoveriesFile } from "./pins.ts";
 import { testEach } from "./test/each-entry.ts";
@@ -52,13 +53,14 @@ async function expectRecordedResults(id: string, given: Entry): Promise<void> {
   expectRecorded(recoveries, id, recoveryPinOf({ ...tested, ...stepping, recovery }, recovery));
 }
 
-/** Adds what the pipeline finds beyond the bounds of a cell, and whether these have passed their test. */
+/** Adds what the pipeline and the known runs show beyond the bounds of a cell, and whether these have passed their test. */
 function testBounds(found: CellResult): CellResult {
   const { entry, exploration } = found;
   if (exploration.exhaustive) return found;
   const { safety, isUnearned } = finish(decideRecorded(entry, { safety: true, recovery: false, isBrief: true }, {}));
   const beyond = safety!.exploration.verdicts.filter((one) => isElsewhere(one, entry.scenario));
-  return { ...found, exploration: replaceResults(exploration, beyond), ...(isUnearned && { isUnearned }) };
+  const known = countKnownRuns(entry.model, replaceResults(exploration, beyond));
+  return { ...found, exploration: known, ...(isUnearned && { isUnearned }) };
 }
 
 /** Looks for easier traces of the known failures, and of the claim that the matrix shows. */

@@ -6,6 +6,7 @@ import type { Claim } from "../../spec/claim.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo, optionsOf } from "../catalogue/explore-entry.ts";
 import { fitRecovery, fitSafety } from "../catalogue/fitted.ts";
+import { countKnownRuns } from "../catalogue/known-runs.ts";
 import { leadersClaims, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
 import {
   areEnoughForSafety,
@@ -100,7 +101,8 @@ function* decideSafety(
   const way = { ...fitted.way, ...(isBrief ? brief : { toTheEnd: true }) };
   const claims = isBrief && { claims: listLeadersClaims(cell).map(({ name }) => name) };
   const options = { ...limits, ...claims, graphs, testsBounds: true };
-  const exploration = yield* decideFitted(cell, { ...fitted, way }, options);
+  const found = yield* decideFitted(cell, { ...fitted, way }, options);
+  const exploration = isBrief ? found : countKnownRuns(model, found);
   // A brief answer shows only the counterexample to epochs, by its length.
   const { word, because } = safetyIn(exploration.verdicts);
   const verdicts = exploration.verdicts.filter(({ claim }) => !isBrief || (word === "two" && claim === because));

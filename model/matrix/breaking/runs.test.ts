@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { changed } from "../../catalogue/entry.ts";
 import { catalogue, type Row, rows } from "../../catalogue/index.ts";
 import { readRuns, type StoredRun } from "../../catalogue/known-runs.ts";
-import { isSteppingDown, leadersClaims, steppingDownClaims } from "../../catalogue/leaders.ts";
+import { isSteppingDown, leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
 import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { isRecording } from "../../catalogue/test/recording.ts";
@@ -33,7 +33,8 @@ function belongsTo(row: Row, { algorithm, schedule }: StoredRun): boolean {
 /** Whether the steps are possible in a scenario, and violate the claim. */
 function isViolation(row: Row, { claim, schedule, loop }: StoredRun, changes: Partial<Scenario>): boolean {
   const scenario = { ...calmScenario, ...changes, bounds: {} };
-  const model = changed(row.model, { claims: [...leadersClaims(), ...steppingDownClaims(scenario.nodes)] });
+  const claims = withClaims(row.model, [...leadersClaims(), ...steppingDownClaims(scenario.nodes)]);
+  const model = changed(row.model, { claims });
   const options = { claims: [claim], parameters: parametersOf(row), ...(loop && { endless: { claim, ...loop } }) };
   const { refused, decided, doubt } = retake(model, scenario, schedule, options);
   return refused === null && (loop === undefined ? decided.some((one) => one.claim === claim) : doubt === null);
