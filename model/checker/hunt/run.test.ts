@@ -13,7 +13,7 @@ import { listCuts } from "../semantics/cuts.ts";
 import { budgetIn, budgetNames, calmScenario, type Scenario } from "../semantics/scenario.ts";
 import type { Action, Snapshot } from "../semantics/trace-types.ts";
 import { Simulation } from "../simulate/simulation.ts";
-import { selectedClaims } from "../state-space/claims.ts";
+import { isAboutSteps, selectedClaims } from "../state-space/claims.ts";
 import { arbitraryModel, arbitraryScenario } from "../test/generators/random-protocol.ts";
 import { canonical } from "../util/canonical-json.ts";
 import { choosingBy } from "../util/random.ts";
@@ -93,8 +93,12 @@ function expectSameAsChecker(model: Model, run: Run): void {
   expect(refused).toBeNull();
   expect(trace.steps).toHaveLength(moves.length);
   expect(describeRun(run)).toBe(describeSnapshot(trace.steps.at(-1)?.after ?? trace.initial));
-  const own = [...watch.decided].map(([{ name }, step]) => `${name}: ${step}`);
-  expect(own.sort()).toEqual(decided.map(({ claim, step }) => `${claim}: ${step}`).sort());
+  const own = new Map([...watch.decided].map(([{ name }, step]) => [name, step]));
+  // A schedule begins after the start steps. So it stands for all initial states that these make equal.
+  const ofAnyStart = decided.filter(({ step }) => step === 0 && model.initialStates !== undefined);
+  for (const { claim } of ofAnyStart)
+    if (setting.claims.some((one) => one.name === claim && isAboutSteps(one))) own.set(claim, 0);
+  expect(own).toEqual(new Map(decided.map(({ claim, step }) => [claim, step])));
   expect(budgetNames.filter((name) => used[name] > budgetIn(scenario, name))).toEqual([]);
 }
 
