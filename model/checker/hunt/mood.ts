@@ -27,9 +27,7 @@ export interface Mood {
 }
 
 export function drawMood({ scenario: { nodes, timing } }: Run, dice: Dice): Mood {
-  // Without time every timer is always due, and those of a large cluster would end every election.
-  const hastes =
-    timing === "timely" ? [0.03, 0.2, 1, 1, 30] : [0.01, 0.03, 0.1, 0.4].map((haste) => (haste * 3) / nodes);
+  const hastes = listHastes(nodes, timing);
   const common = dice.chance(0.5) ? dice.pick(hastes) : null;
   return {
     hastes: Array.from({ length: nodes }, () => common ?? dice.pick(hastes)),
@@ -43,6 +41,13 @@ export function drawMood({ scenario: { nodes, timing } }: Run, dice: Dice): Mood
     remote: dice.chance(0.5) ? dice.below(nodes) : -1,
     isRemoteDeaf: dice.chance(0.5),
   };
+}
+
+function listHastes(nodes: number, timing: Run["scenario"]["timing"]): readonly number[] {
+  // Without time every timer is always due, and those of a large cluster would end every election.
+  if (timing !== "timely") return [0.01, 0.03, 0.1, 0.4].map((haste) => (haste * 3) / nodes);
+  // In a large cluster, dozens of timers end in one tick. If all of them ran out first, every vote would be split.
+  return [0.03, 0.2, 1, 1, 30].map((haste) => haste * Math.min(1, 10 / nodes) ** 3);
 }
 
 /** The weight of a message, or of all messages that are slow or fast together. */
