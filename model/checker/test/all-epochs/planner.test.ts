@@ -42,7 +42,9 @@ describe("If the protocol fails a test of the graph", () => {
     tags: "long",
   }, () => {
     expect(decideEarly(leadingIn(-5)).verdicts[0]!.verdict).toBe("holds");
-    const { verdicts, unused } = decideEarly(leadingIn(90));
+    expect(decideEarly(leadingIn(90)).verdicts[0]!.verdict).toBe("violated");
+    // That run of the hunt comes before the graph.
+    const { verdicts, unused } = decide(leadingIn(90), pair, { maxStates: 3_000, budget: { moves: 0, longMoves: 0 } });
     expect(verdicts[0]!.verdict).not.toBe("holds");
     expect(unused).toContainEqual(failedTest);
   });
