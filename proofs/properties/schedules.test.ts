@@ -25,7 +25,7 @@ const elections: Readonly<Record<string, readonly [nodes: number, steps: number]
   lelann: [100, 10_000],
   "chang-roberts": [100, 6_000],
   "hirschberg-sinclair": [100, 2_000],
-  "itai-rodeh": [100, 12_000],
+  "itai-rodeh": [100, 24_000],
   "garcia-molina": [100, 12_000],
   stoller: [100, 12_000],
   "raft-production": [100, 3_000],
@@ -50,7 +50,7 @@ describe.each(Object.entries(registry))("%s", (name, { model }) => {
   // A short run of many processes may elect nobody, and then tests no claim about leaders.
   const [nodes, steps] = elections[name] ?? [100, 600];
   test(`keeps them in an election of ${nodes} processes`, { tags: "long" }, () => {
-    const { tested } = checkRuns(model, { nodes, faults: {}, runs: 1, steps, seed: 2 });
+    const { tested } = checkRuns(model, { nodes, faults: {}, runs: 1, steps });
     const aboutLeaders = model.claims.filter(({ witness }) => witness?.name === somebodyLeads.name);
     expect(tested).toContain(somebodyLeads.name);
     expect(tested).toEqual(expect.arrayContaining(aboutLeaders.filter(isAlwaysMade).map((claim) => claim.name)));

@@ -27,7 +27,7 @@ export interface Mood {
 }
 
 export function drawMood({ scenario: { nodes, timing } }: Run, dice: Dice): Mood {
-  const hastes = listHastes(nodes, timing);
+  const hastes = drawHastes(nodes, timing, dice);
   const common = dice.chance(0.5) ? dice.pick(hastes) : null;
   return {
     hastes: Array.from({ length: nodes }, () => common ?? dice.pick(hastes)),
@@ -43,11 +43,12 @@ export function drawMood({ scenario: { nodes, timing } }: Run, dice: Dice): Mood
   };
 }
 
-function listHastes(nodes: number, timing: Run["scenario"]["timing"]): readonly number[] {
+function drawHastes(nodes: number, timing: Run["scenario"]["timing"], dice: Dice): readonly number[] {
   // Without time every timer is always due, and those of a large cluster would end every election.
   if (timing !== "timely") return [0.01, 0.03, 0.1, 0.4].map((haste) => (haste * 3) / nodes);
-  // In a large cluster, dozens of timers end in one tick. If all of them ran out first, every vote would be split.
-  return [0.03, 0.2, 1, 1, 30].map((haste) => haste * Math.min(1, 10 / nodes) ** 3);
+  // In a large cluster, dozens of timers end in one tick. That gives races, but hardly ever a leader.
+  const isOrderly = nodes > 10 && dice.chance(0.5);
+  return [0.03, 0.2, 1, 1, 30].map((haste) => (isOrderly ? haste * (10 / nodes) ** 3 : haste));
 }
 
 /** The weight of a message, or of all messages that are slow or fast together. */
