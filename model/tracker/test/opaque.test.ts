@@ -45,7 +45,7 @@ test("the other claims of that model keep their yes", async () => {
   expect(ask(model)).toMatchObject({ yeses: ["at most one leads"], obstacles: [expect.stringContaining("term << 8")] });
 });
 
-test.for(["(term << 8) === 5120", "(term << 8) + 1 > 5000", "!((term + 1) & 15)"])(
+test.for(["(term << 8) === 5120", "(term << 8) + 1 > 5000", "!((term + 1) & 15)", "term - (term << 1) < -19"])(
   "it is an obstacle if the leader depends on %s",
   async (condition) => {
     const model = await trackToy({
