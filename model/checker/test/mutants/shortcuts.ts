@@ -338,7 +338,11 @@ export const shortcuts: readonly Shortcut[] = [
     weakened: [
       [reduced, "needsMark: true", "needsMark: false"],
       [reduced, "(isOurs(model) && isMarked(claim, [], widest))", "isMarked(claim, [], widest)"],
-      ["all-epochs/common-claims.ts", "isSameClaim(known, claim)", "known.name === claim.name.replace(/ \\d+$/, '')"],
+      [
+        "all-epochs/common-claims.ts",
+        "counting.some((known) => isSameClaim(known, claim)",
+        "counting.some((known) => known.name === claim.name.replace(/ \\d+$/, '')",
+      ],
       ["reduction/epochs/index.ts", "return widenEveryGap([", "return [] ?? (["],
       [answers, "asked, saturation!.setIn(state));", "asked, 0);"],
     ],
