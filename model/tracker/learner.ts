@@ -97,10 +97,10 @@ export class Learner {
     return true;
   }
 
-  /** @throws InputError if the calls so far have left something in a variable of the module */
+  /** @throws InputError if the calls so far have left something in a variable or an object of the module */
   checkVariables(isQuick = false): void {
-    const variable = this.#copy.findChangedVariable(isQuick);
-    if (variable !== undefined) throw giveUp(`the variable \`${variable}\` is no part of a state, but calls change it`);
+    const changed = this.#copy.findChangedVariable(isQuick);
+    if (changed !== undefined) throw giveUp(`${changed} is no part of a state, but calls change it`);
   }
 }
 

@@ -1,4 +1,4 @@
-/** Lets each scope of the user's files name its variables to `variables.ts`, if it runs while the module is loaded. */
+/** Lets the user's files name to `variables.ts` each variable and each object that they create while the module is loaded. */
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import type MagicString from "magic-string";
@@ -13,20 +13,21 @@ export function findLibraries(code: string, isLibrary: (path: string) => boolean
 }
 
 /**
- * Rewrites a node if it has variables. The variables of libraries are left out: XState counts its actors, and Redux Toolkit
- * builds a reducer at its first call.
+ * Rewrites a node if it has variables, or creates an object. Libraries are left out: XState counts its actors, and Redux
+ * Toolkit builds a reducer at its first call.
  *
  * @param variables - the expression for the object that gets the names
  */
 export function nameVariables(
   script: MagicString,
   node: t.Node,
+  parent: t.Node | null,
   variables: string,
   isOfLibrary: (node: t.Node) => boolean,
 ): void {
-  if (node.type === "ClassBody" && !isOfLibrary(node)) namePrivateFields(script, node, variables);
-  if (node.type === "NewExpression" && !isOfLibrary(node)) nameInstance(script, node, variables);
-  const patterns = listBound(node).filter((pattern) => !isOfLibrary(pattern));
+  if (node.type === "ClassBody" && !isOfLibrary(node)) nameClass(script, node, variables);
+  if (createsObject(node) && !isOfLibrary(node)) nameObject(script, node, variables);
+  const patterns = listBound(node, parent).filter((pattern) => !isOfLibrary(pattern));
   // Only an inner function can keep a variable beyond the end of its scope.
   if (patterns.length === 0 || !hasFunction(node)) return;
   const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
@@ -41,12 +42,26 @@ export function nameVariables(
 }
 
 /** The patterns of the variables that a node declares for its body, or among its statements. */
-function listBound(node: t.Node): readonly t.Node[] {
+function listBound(node: t.Node, parent: t.Node | null): readonly t.Node[] {
   if ("params" in node) return node.params;
   if (node.type === "CatchClause") return node.param ? [node.param] : [];
   if (node.type === "ForStatement") return node.init ? listDeclared(node.init) : [];
   if (node.type === "ForOfStatement" || node.type === "ForInStatement") return listDeclared(node.left);
-  return listStatements(node).flatMap(listDeclared);
+  const isWholeBody = node.type === "StaticBlock" || (node.type === "BlockStatement" && isFunction(parent));
+  return [...listStatements(node), ...(isWholeBody ? listHoisted(node) : [])].flatMap(listDeclared);
+}
+
+/** A `var` belongs to the whole body of its function, even if its own block never runs. */
+function listHoisted(body: t.Node): readonly t.Node[] {
+  const declarations: t.Node[] = [];
+  walk(body as never, {
+    enter(part: unknown) {
+      const node = part as t.Node;
+      if (node.type === "VariableDeclaration" && node.kind === "var") declarations.push(node);
+      if (node !== body && (isFunction(node) || node.type === "StaticBlock")) this.skip();
+    },
+  });
+  return declarations;
 }
 
 function listStatements(node: t.Node): readonly t.Statement[] {
@@ -54,14 +69,24 @@ function listStatements(node: t.Node): readonly t.Statement[] {
   return node.type === "BlockStatement" || node.type === "StaticBlock" ? node.body : [];
 }
 
-/** Its methods may be bound to it, although no variable has it. */
-function nameInstance(script: MagicString, { start, end, callee }: t.NewExpression, variables: string): void {
-  const name = JSON.stringify(`new ${callee.type === "Identifier" ? callee.name : "…"}`);
-  script.prependRight(start!, `(${variables}.addInstance(${name}, `).appendLeft(end!, "))");
+/** A function without a name cannot reach itself, and would lose the name that JavaScript infers for it. */
+function createsObject(node: t.Node): boolean {
+  if (node.type === "FunctionExpression") return Boolean(node.id);
+  return ["ObjectExpression", "ArrayExpression", "RegExpLiteral", "NewExpression"].includes(node.type);
 }
 
-/** No description of an object shows these. */
-function namePrivateFields(script: MagicString, { body, end }: t.ClassBody, variables: string): void {
+/** A message quotes at most this many characters of an object. */
+const quotedLength = 40;
+
+function nameObject(script: MagicString, { start, end }: t.Node, variables: string): void {
+  const source = script.original.slice(start!, end!).replaceAll(/\s+/g, " ");
+  const quote = source.length > quotedLength ? `${source.slice(0, quotedLength)}…` : source;
+  script.prependRight(start!, `(${variables}.addObject(${JSON.stringify(quote)}, `).appendLeft(end!, "))");
+}
+
+/** Names the class itself, and the private fields, which no description of an object shows. */
+function nameClass(script: MagicString, { body, end }: t.ClassBody, variables: string): void {
+  script.prependRight(end! - 1, `; static { ${variables}.addObject("class", this); } `);
   for (const member of body) {
     if (member.type !== "ClassPrivateProperty") continue;
     const name = `#${member.key.id.name}`;
@@ -78,11 +103,15 @@ function listDeclared(statement: t.Node): readonly t.Node[] {
   return isNamed && statement.id ? [statement.id] : [];
 }
 
+function isFunction(node: t.Node | null): boolean {
+  return node !== null && /Function|Method/.test(node.type);
+}
+
 function hasFunction(scope: t.Node): boolean {
   let isFound = false;
   walk(scope as never, {
-    enter(node: { readonly type: string }) {
-      isFound ||= node !== scope && /Function|Method/.test(node.type);
+    enter(node: unknown) {
+      isFound ||= node !== scope && isFunction(node as t.Node);
       if (isFound) this.skip();
     },
   });

@@ -19,7 +19,7 @@
  * | the truth of what `Symbol.hasInstance` returns | `a instanceof B` | `$["instanceof"](a, B)` |
  * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
  *
- * Each scope also names its variables if it runs while the module is loaded: see `name-variables.ts`.
+ * The script also names the variables and objects that it creates while the module is loaded: see `name-variables.ts`.
  *
  * **Invariant.** With plain values, the rewritten script does what the original does, in the same order. Whatever is not
  * rewritten converts a sealed number, and so meets an obstacle. An example is `next().term++`, whose target must not be
@@ -48,7 +48,7 @@ export function rewrite(code: string, isLibrary: (path: string) => boolean = () 
   walk(program as never, {
     leave(node: unknown, parent: unknown) {
       rewriteNode(script, node as t.Node, parent as t.Node | null, isOfLibrary);
-      nameVariables(script, node as t.Node, `${runtimeName}.variables`, isOfLibrary);
+      nameVariables(script, node as t.Node, parent as t.Node | null, `${runtimeName}.variables`, isOfLibrary);
     },
   });
   return script;

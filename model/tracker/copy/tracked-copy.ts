@@ -112,7 +112,7 @@ export class TrackedCopy {
     return uses;
   }
 
-  /** The name of a variable in which the checked calls have left something, if any. */
+  /** A variable or an object in which the checked calls have left something, if any, in words. */
   findChangedVariable(isQuick = false): string | undefined {
     return this.#checking.realm.variables.findChanged(isQuick);
   }

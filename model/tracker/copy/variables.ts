@@ -2,11 +2,17 @@
  * Notices if the tracked copy keeps anything from one call to the next.
  *
  * A variable of the module that counts elections is no part of a state. So no graph covers what the protocol does once that
- * count is high. The rewritten script therefore names the variables of each scope that runs while the module is loaded:
- * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
+ * count is high. A call can leave something behind only in a variable or an object that was there before it. The rewritten
+ * script names both as it creates them, so it does not matter how a later call reaches them:
  *
- * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind in what
- * these variables lead to, or in an instance that the module has made. What only a library can reach is hidden from it.
+ * - the variables of each scope that runs while the module is loaded: its top level, or a factory such as `createModel()`;
+ * - the objects of each literal, class and `new` that runs then, even if only `this` or a bound function leads to them.
+ *
+ * This file describes these, the built-in objects, and all that their fields and entries lead to.
+ *
+ * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind in any of
+ * that. It lacks the variables of libraries, and an object that a library or a built-in function has created, unless a
+ * described variable or field has it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -20,7 +26,7 @@ export type Readers = Readonly<Record<string, () => unknown>>;
 /** An object after loading. */
 interface Description {
   readonly object: object;
-  /** The first variable that leads to it. */
+  /** The first variable that leads to it, or else its own source; as the subject of a sentence. */
   readonly name: string;
   /** All its keys and values. */
   readonly parts: readonly unknown[];
@@ -32,10 +38,11 @@ export class Variables {
   /** The rewritten script names variables only while this is true. */
   isLoading = true;
   readonly #readers: (readonly [name: string, read: () => unknown])[] = [];
+  readonly #created: (readonly [name: string, object: unknown])[] = [];
   readonly #builtIns: { readonly name: string; readonly object: object; keys: readonly PropertyKey[] }[] = [];
   /** By variable: its value after loading. */
   #values: readonly unknown[] = [];
-  /** All that the variables have led to then. */
+  /** All objects that were there then. */
   readonly #objects = new Map<unknown, Description>();
   /** A variable that leads to a running iterator. Nothing shows how far that has come, so it always counts as changed. */
   #iterator: string | undefined;
@@ -45,13 +52,13 @@ export class Variables {
   #likely: readonly Description[] = [];
 
   add(readers: Readers): void {
-    this.#readers.push(...Object.entries(readers));
+    for (const [name, read] of Object.entries(readers)) this.#readers.push([`the variable \`${name}\``, read]);
   }
 
-  /** Returns the instance. */
-  addInstance(name: string, instance: unknown): unknown {
-    if (this.isLoading) this.add({ [name]: () => instance });
-    return instance;
+  /** Returns the object. */
+  addObject(source: string, object: unknown): unknown {
+    if (this.isLoading) this.#created.push([`the object \`${source}\``, object]);
+    return object;
   }
 
   /** Names what the module adds to a built-in object, as in `Math.count = 0`. Call it before the module is loaded. */
@@ -69,24 +76,14 @@ export class Variables {
         this.add({ [`${name}.${String(key)}`]: (): unknown => Reflect.get(object, key) });
     }
     this.#values = this.#readers.map(([, read]) => readIfSet(read));
-    for (const [i, [name]] of this.#readers.entries()) {
-      const reached = [this.#values[i]];
-      // The list grows while it is read.
-      for (const part of reached) {
-        if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
-        addConstant(part as object);
-        if (isRunningIterator(part as object)) this.#iterator ??= name;
-        const parts = listParts(part as object);
-        this.#objects.set(part, { object: part as object, name, parts, values: listPlainValues(part as object) });
-        for (const inner of parts) reached.push(inner);
-      }
-    }
+    for (const [i, [name]] of this.#readers.entries()) this.#describe(name, this.#values[i]);
+    for (const [name, object] of this.#created) this.#describe(name, object);
     this.#open = [...this.#objects.values()].filter(({ object }) => !Object.isFrozen(object) || hasEntries(object));
     this.#likely = this.#open.filter(({ object, values }) => typeof object !== "function" || values?.length !== 0);
   }
 
   /**
-   * The name of a variable that has changed since the module was loaded; `undefined` if none has.
+   * A variable or an object that has changed since the module was loaded, in words; `undefined` if none has.
    *
    * @param isQuick - for a check after each call, which leaves out hidden fields, the names of fields, and new fields of
    * functions and built-in objects
@@ -98,9 +95,22 @@ export class Variables {
     const extended = isQuick
       ? undefined
       : this.#builtIns.find(({ object, keys }) => differ(Reflect.ownKeys(object), keys));
-    return (
-      this.#iterator ?? extended?.name ?? assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name
-    );
+    if (extended !== undefined) return `the object \`${extended.name}\``;
+    return this.#iterator ?? assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name;
+  }
+
+  /** Describes a value and all that it leads to. */
+  #describe(name: string, value: unknown): void {
+    const reached = [value];
+    // The list grows while it is read.
+    for (const part of reached) {
+      if (Object(part) !== part || this.#objects.has(part) || types.isProxy(part)) continue;
+      addConstant(part as object);
+      if (isRunningIterator(part as object)) this.#iterator ??= name;
+      const parts = listParts(part as object);
+      this.#objects.set(part, { object: part as object, name, parts, values: listPlainValues(part as object) });
+      for (const inner of parts) reached.push(inner);
+    }
   }
 }
 

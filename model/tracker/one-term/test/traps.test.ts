@@ -97,6 +97,18 @@ test.for<readonly [place: string, top: string, condition: string]>([
     "const memo = new (class { n = 0; make() { return () => ++this.n; } })().make();",
     "memo() > 1e5",
   ],
+  ["a var outside its block", "const memo = (() => { { var count = 0; } return () => ++count; })();", "memo() > 1e5"],
+  [
+    "a var whose block never runs",
+    "const memo = ((is) => { if (is) { var n; } return () => (n = (n ?? 0) + 1); })(false);",
+    "memo() > 1e5",
+  ],
+  ["this of a literal", "const memo = { n: 0, make() { return () => ++this.n; } }.make();", "memo() > 1e5"],
+  ["a bound argument", "const memo = ((list) => list.push(0)).bind(null, []);", "memo() > 1e5"],
+  ["a bound function", "const memo = function self() { return (self.n = (self.n ?? 0) + 1); }.bind();", "memo() > 1e5"],
+  ["a prototype", "const memo = Object.create({ stats: { n: 0 } });", "++memo.stats.n > 1e5"],
+  ["a class without a name", "const memo = new (class { static n = 0; })();", "++memo.constructor.n > 1e5"],
+  ["the target of a proxy", "const memo = new Proxy({ n: 0 }, {});", "++memo.n > 1e5"],
   ["a symbol on globalThis", "", "++(globalThis[Symbol.for('refusals')] ??= { count: 0 }).count > 1e5"],
   ["a new field of Math", "", "(Math.refusals = (Math.refusals ?? 0) + 1) > 1e5"],
   ["an object on JSON", "JSON.memo = { count: 0 };", "++JSON.memo.count > 1e5"],
@@ -106,7 +118,16 @@ test.for<readonly [place: string, top: string, condition: string]>([
   expect(askOneTerm(await trackAuction({ top, rules: freeIf(condition) }))).toMatch(/calls change it|does not follow/);
 });
 
+test("an object that no variable has is quoted", async () => {
+  const top = "const memo = { refusals: 0, makeCounter() { return () => ++this.refusals; } }.makeCounter();";
+  expect(askOneTerm(await trackAuction({ top, rules: freeIf("memo() > 1e5") }))).toBe(
+    "the object `{ refusals: 0, makeCounter() { return ()…` is no part of a state, but calls change it",
+  );
+});
+
 test.for<readonly [what: string, top: string, condition: string]>([
+  ["a list that was sorted while loading", "const [first] = [2, 1].sort();", "first === 2"],
+  ["a class with an inferred name", "const Rules = class {};", "Rules.name !== 'Rules'"],
   ["a generator function", "function* none() {}", "[...none()].length > 0"],
   ["an iterator that has ended", "const all = ((keys) => [...keys].map((key) => key))([1].keys());", "all.length > 1"],
 ])("%s counts nothing, and so costs no yes", async ([, top, condition]) => {
