@@ -5,7 +5,6 @@ import { isFurther } from "../../../catalogue/crises.ts";
 import { hasItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
-import { beginThread } from "../../../checker/threads/begin.ts";
 import { compileFaster } from "../../process/memory.ts";
 import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";
@@ -16,6 +15,7 @@ import type { Sweep } from "../../sweep/sweep.ts";
 import type { PageQuestion } from "../docs-fault.ts";
 import type { BrokenPromise } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
+import { beginPool, type Pool } from "./matrix-pool.ts";
 import type { EntrySource } from "./matrix-source.ts";
 import { answerQuestion, type Message, type RowAnswer, type Task } from "./matrix-task.ts";
 
@@ -38,11 +38,6 @@ export const entriesOfTheMatrix: readonly Entry[] = catalogue.filter(({ row }) =
 export interface Loadable {
   readonly source?: EntrySource;
   readonly entries: readonly Entry[];
-}
-
-/** What a thread begins with. It stops when the number in `stop` is 1. */
-export interface ThreadData extends Pick<Loadable, "source"> {
-  readonly stop: Int32Array;
 }
 
 /** The question and the entries that it is about. */
@@ -84,12 +79,19 @@ export async function gathered(
   };
   compileFaster();
   await terminal.interruptible(async (signal) => {
-    early = await findEarlyViolation(entries, question, terminal, signal);
+    // The threads load the protocol during the early search.
+    const pool = isShared ? beginPool(Math.min(terminal.processors, entries.length), loadable.source) : null;
+    try {
+      early = await findEarlyViolation(entries, question, terminal, signal);
+    } catch (error) {
+      await pool?.end();
+      throw error;
+    }
     if (early !== undefined) onBroken(early.broken, true);
     const job = { entries, question, onFound: keep, onBroken };
-    if (!isShared) return oneByOne(job, terminal, signal);
+    if (pool === null) return oneByOne(job, terminal, signal);
     try {
-      await sideBySide(job, loadable, terminal, signal);
+      await sideBySide(job, loadable.entries, pool, terminal, signal);
     } catch (error) {
       if (loadable.source === undefined) throw error;
       await oneByOne({ ...job, entries: entries.filter((entry) => !all.has(entry)) }, terminal, signal);
@@ -161,12 +163,15 @@ const lookingPause = 50;
 
 async function sideBySide(
   { entries, question, onFound, onBroken }: Gathering,
-  { source, entries: known }: Loadable,
+  known: readonly Entry[],
+  pool: Pool,
   terminal: Terminal,
   signal: Signal,
 ): Promise<void> {
-  const stop = new Int32Array(new SharedArrayBuffer(4));
-  const look = (): boolean => signal.aborted && Atomics.store(stop, 0, 1) === 1;
+  const look = (): boolean => {
+    if (signal.aborted) pool.interrupt();
+    return signal.aborted;
+  };
   const looking = setInterval(look, lookingPause);
   const running = new Map<number, Pace>();
   const show = (index: number, progress: Progress, seconds: number): void => {
@@ -179,13 +184,6 @@ async function sideBySide(
     terminal.progress?.(what + progressLine(progress, running.get(index)!, process.memoryUsage.rss(), width));
   };
   const waiting = [...entries];
-  const threads = Array.from({ length: Math.min(terminal.processors, entries.length) }, () => {
-    const workerData: ThreadData = { stop, ...(source && { source }) };
-    const thread = beginThread("matrix-thread", import.meta.url, { workerData, stdout: true });
-    // Only the result goes to standard output, whatever a user's file prints.
-    thread.stdout.on("data", (printed: Uint8Array) => process.stderr.write(printed));
-    return thread;
-  });
   const workThrough = async (thread: Worker): Promise<void> => {
     while (waiting.length > 0 && !look()) {
       const entry = waiting.shift()!;
@@ -198,20 +196,12 @@ async function sideBySide(
     }
   };
   try {
-    await Promise.race([Promise.all(threads.map(workThrough)), ...threads.map(awaitFailure)]);
+    await Promise.race([Promise.all(pool.threads.map(workThrough)), pool.failure]);
   } finally {
     clearInterval(looking);
     terminal.progress?.(null);
-    await Promise.all(threads.map((thread) => thread.terminate()));
+    await pool.end();
   }
-}
-
-/** Rejects if a thread fails. It can do so before it gets a question, since it loads the protocol first. */
-function awaitFailure(thread: Worker): Promise<never> {
-  return new Promise((_, reject) => {
-    thread.on("error", reject);
-    thread.on("exit", (status) => reject(new Error(`a thread ended with status ${status} before it had answered`)));
-  });
 }
 
 /** Sends a question to a thread. */

@@ -1,7 +1,8 @@
 /** Runs in each thread that explores entries of the matrix. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { entriesOfTheMatrix, type ThreadData } from "./matrix-runs.ts";
+import type { ThreadData } from "./matrix-pool.ts";
+import { entriesOfTheMatrix } from "./matrix-runs.ts";
 import { loadEntries } from "./matrix-source.ts";
 import { answerQuestion, type Message, type Task } from "./matrix-task.ts";
 
