@@ -28,16 +28,17 @@ export function* watchOneTermUnlessDeclared(inquiry: Inquiry): Generator<Progres
   const { model, given } = inquiry;
   const { timing, lateTicks = 0 } = given.scenario;
   const isDeclared = model.epochs !== undefined && suitsAllEpochs(model, given.scenario);
-  if (!isDeclared || timing !== "timely" || lateTicks > 0) yield* watchOneTerm(inquiry);
+  if (!isDeclared || timing !== "timely" || lateTicks > 0) yield* watch(inquiry, chooseWork(inquiry));
 }
 
+/** The graph for all terms has had its turn, so this search goes on with its whole share. */
 export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
-  const obstacles = yield* watch(inquiry, chooseWork(inquiry));
+  const obstacles = yield* watch(inquiry, inquiry.budget.oneTerm);
   if (inquiry.given.scenario.timing === "timely") return;
   for (const [{ name }, obstacle] of obstacles) inquiry.refusals.withoutTiming.set(name, obstacle);
 }
 
-/** With timing, the graph for all terms is another way to a yes. But the page of an algorithm shows that this one ends. */
+/** The share before the graph for all terms. With timing, that is another way to a yes, unless a page shows that this one ends. */
 function chooseWork({ given, budget, options }: Inquiry): number {
   return given.scenario.timing === "timely" && options.fitted === undefined ? budget.oneTerm / 5 : budget.oneTerm;
 }
