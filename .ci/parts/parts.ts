@@ -52,7 +52,6 @@ const suites: readonly Suite[] = [
   { name: "matrix/breaking", paths: ["model/matrix/breaking/recorded.test.ts"], slices: 13 },
   { name: "matrix/pages", paths: ["model/cli/test/every-page.test.ts"], slices: 8 },
   { name: "matrix/command", paths: ["docs/test/matrix.test.ts"] },
-  { name: "matrix/requests", paths: ["model/matrix/with-requests.test.ts"], slices: 3 },
   { name: "matrix/others", paths: ["model/matrix/"] },
   { name: "checker", paths: ["model/checker/", "model/prover/", "proofs/"], shards: 2, needs: ["debian"] },
   { name: "rest", paths: [""], shards: 3, needs: ["debian", "stores", "tools"] },

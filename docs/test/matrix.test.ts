@@ -8,8 +8,9 @@ import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
-import { pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { pinnedRecoveries, pinnedRequests } from "../../model/catalogue/pins.ts";
 import { isLeftToCommand, recoveryPinOf } from "../../model/catalogue/test/recovery-pin.ts";
+import { requestsPinOf } from "../../model/catalogue/test/requests-pin.ts";
 import { entriesOfTheMatrix, type RowResult } from "../../model/cli/commands/matrix/matrix-runs.ts";
 import type { Found } from "../../model/cli/sweep/part.ts";
 import { foundIn } from "../../model/matrix/cell-result.ts";
@@ -45,8 +46,7 @@ async function runCommand(args: readonly string[], status: number, signal: Abort
 }
 
 /** Compares the counts and verdicts on recovery that `catalogue.test.ts` leaves to the command. */
-function expectPinnedRecoveries(part: string): void {
-  const { found } = JSON.parse(part) as { readonly found: readonly Found<RowResult>[] };
+function expectPinnedRecoveries(found: readonly Found<RowResult>[]): void {
   const answers = new Map(found);
   const entries = entriesOfTheMatrix.filter(isLeftToCommand);
   expect(entries).not.toEqual([]);
@@ -57,12 +57,23 @@ function expectPinnedRecoveries(part: string): void {
   }
 }
 
-test("`interregnum --all` prints the pinned matrix, and commands for its failures", { tags: "long" }, async ({
-  signal,
-}) => {
+/** Compares the answers with requests, which `with-requests.test.ts` records. */
+function expectPinnedRequests(found: readonly Found<RowResult>[]): void {
+  const pins = found.flatMap(([index, { id, answer }]) =>
+    answer.requested === undefined ? [] : [[id, requestsPinOf(entriesOfTheMatrix[index]!, answer.requested)]],
+  );
+  expect(Object.fromEntries(pins)).toEqual(pinnedRequests);
+}
+
+// The table needs all cells, so this test cannot be divided among parts of the full run.
+const wholeMatrix = { tags: "long", timeout: 7_200_000 };
+
+test("`interregnum --all` prints the pinned matrix, and commands for its failures", wholeMatrix, async ({ signal }) => {
   // A part has the results as data, and `merge` prints them. So one computation serves both comparisons.
   const part = await runCommand(["--all", "--shard", "1/1"], 0, signal);
-  expectPinnedRecoveries(part);
+  const { found } = JSON.parse(part) as { readonly found: readonly Found<RowResult>[] };
+  expectPinnedRecoveries(found);
+  expectPinnedRequests(found);
   const directory = mkdtempSync(join(tmpdir(), "interregnum-matrix-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, "part.json");

@@ -2,15 +2,14 @@
 import { describe, expect, test } from "vitest";
 import { leavesOutRequests } from "../catalogue/entry.ts";
 import { catalogue, type Entry } from "../catalogue/index.ts";
-import { leadersClaims } from "../catalogue/leaders.ts";
-import { pinned, pinnedRecoveries, pinnedRequests, type RequestsPin, requestsFile } from "../catalogue/pins.ts";
-import { expectRecorded } from "../catalogue/test/recording.ts";
+import { pinned, pinnedRecoveries, pinnedRequests, requestsFile } from "../catalogue/pins.ts";
+import { expectRecorded, isRecording } from "../catalogue/test/recording.ts";
+import { requestsPinOf } from "../catalogue/test/requests-pin.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { plainName } from "../output/text/words.ts";
-import { type Answer, asAnyEntry, recoveryEvidenceIn } from "./answer.ts";
 import { addRequests, readVerdict } from "./cell.ts";
-import { foundIn, recoveryOf, safetyOf, shownOf } from "./cell-result.ts";
+import { foundIn, safetyOf, shownOf } from "./cell-result.ts";
 import { decideEntry } from "./findings.ts";
 import { mapOf } from "./map.ts";
 import { decideWithRequests } from "./with-requests.ts";
@@ -19,23 +18,15 @@ const cells = catalogue.filter((entry) => entry.row !== null && leavesOutRequest
 const pins = { file: requestsFile, keys: cells.map(({ id }) => id) };
 const plain = mapOf(pinned, pinnedRecoveries);
 
-function writePin(cell: Entry, answer: Answer): RequestsPin {
-  const found = answer.safety!.exploration.verdicts;
-  const verdicts = leadersClaims().map(({ name }) => [name, readVerdict({ isUnearned: false }, found, name)]);
-  const recovery = recoveryEvidenceIn(answer, asAnyEntry(cell));
-  return {
-    verdicts: Object.fromEntries(verdicts),
-    ...(recovery && { recovery: recoveryOf({ ...answer, recovery }) }),
-  };
-}
-
+// `interregnum --all` makes the same searches, which take most of an hour. So `docs/test/matrix.test.ts` compares them.
 describe("the answer with requests is the recorded one:", { tags: "long" }, () => {
   for (const cell of cells) {
-    test(cell.id, () => {
+    test(cell.id, ({ skip }) => {
+      skip(!isRecording() && cell.id !== "lease, calm", "the test of the command compares it");
       const { safety, recovery } = plain[cell.row!]![plainName(cell.crisis!)]!;
       const entry = { ...cell, model: sharingChecks(cell.model) };
       const answer = finish(decideWithRequests(entry, { safety, recovery }, {}));
-      expectRecorded(pins, cell.id, answer && writePin(cell, answer));
+      expectRecorded(pins, cell.id, answer && requestsPinOf(cell, answer));
     });
   }
 });
