@@ -82,15 +82,20 @@ export function* probe(
   const maxStates = isBrief ? lowerLimit(most) : most;
   // A new state of a single process takes as long as many global states.
   const limits = { maxStates, maxCells: Math.ceil(maxStates / 4) };
+  // A row has over a hundred questions, and most stay open. A move of the hunt takes as long as many states, too.
+  const budget = { longMoves: Math.max(leastMoves, Math.ceil(maxStates / 4)) };
   for (const claims of guarantee(scenario.nodes)) {
     const asked = changed(model, { claims });
-    const decision = yield* answering(asked, scenario, { ...options, ...limits, ...effort });
+    const decision = yield* answering(asked, scenario, { ...options, ...limits, ...effort, budget });
     const outcome = readOutcome(decision);
     if (outcome === "nothing found" && isBuiltIn) return replayKnown(asked, decision);
     if (outcome !== "holds") return outcome;
   }
   return "holds";
 }
+
+/** The moves of the long hunt under a low limit. */
+const leastMoves = 50_000;
 
 /** What holds only within bounds counts as undecided here, so no work is spent on earning that verdict. */
 const effort: DecideOptions = {
