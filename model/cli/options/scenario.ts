@@ -195,20 +195,24 @@ export function scenarioInWords(scenario: Scenario): readonly string[] {
   const { nodes, network, links, timing, start, bounds } = scenario;
   const together = start === "together" ? "started together" : "starting one by one";
   const healed = hasFailingLinks(scenario) ? linkHeals : "the partition has healed";
-  const faults = budgets
-    .map((words) => (words[0] === "partitions" && hasFailingLinks(scenario) ? failingLinks : words))
-    .map(([budget, one, many]) => [scenario[budget] ?? 0, one, many] as const)
-    .filter(([most]) => most > 0)
-    .map(([most, one, many]) => counted(most, one, many));
   const limits = Object.entries(bounds).map(([name, most]) => `${name} ≤ ${most}`);
   return [
     `${counted(nodes, "process", "processes")}, ${network} network, ${timing} timers, ${together}`,
     ...(links === null ? [] : [linksInWords(links)]),
-    ...faultsInWords(faults, network),
+    ...faultsInWords(countFaults(scenario), network),
     ...(scenario.crashing === undefined ? [] : [`only ${processesInWords(scenario.crashing)} may crash`]),
     ...(scenario.cutMessages === "wait" ? [`messages on a cut link may wait until ${healed}`] : []),
     ...(limits.length === 0 ? [] : [`bounds: ${limits.join(", ")}`]),
   ];
+}
+
+/** Each budget that a scenario has, such as "2 crashes". */
+export function countFaults(scenario: Scenario): readonly string[] {
+  return budgets
+    .map((words) => (words[0] === "partitions" && hasFailingLinks(scenario) ? failingLinks : words))
+    .map(([budget, one, many]) => [scenario[budget] ?? 0, one, many] as const)
+    .filter(([most]) => most > 0)
+    .map(([most, one, many]) => counted(most, one, many));
 }
 
 /** A scenario in one phrase, without its bounds and the settings that have their defaults. */

@@ -257,7 +257,11 @@ test("a pass says in one sentence what it covers", () => {
   const scenario = { ...calmScenario, crashes: 1, bounds: { term: 2 } };
   const verdicts = [verdict({ verdict: "holds within bounds", withRequests: { same: 2, withinBounds: 2 } })];
   expect(conclude({ scenario, verdicts, requests: { explored: 2, tried: 2 } })).toContain(
-    "That covers 3 processes under crash, with up to 2 requests, within term ≤ 2.",
+    "That covers 3 processes under at most 1 crash, with up to 2 requests, within term ≤ 2.",
+  );
+  const harsher = { ...calmScenario, network: "unordered", crashes: 2, restarts: 1 } as const;
+  expect(conclude({ scenario: harsher, verdicts: [verdict({})] })).toContain(
+    "That covers 3 processes under reordering and at most 2 crashes and 1 restart.",
   );
   expect(conclude({ verdicts: [verdict({})] })).toContain("That covers 3 processes without faults.");
 });
