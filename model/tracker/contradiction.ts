@@ -45,6 +45,7 @@ export function examineDeclaration(copy: TrackedCopy, setting: Setting): Examina
     // Without restarts, a process starts only in its first epoch.
     if (call.kind === "start" && scenario.restarts === 0) continue;
     const uses = copy.check(call, epochs, new Uses(tolerance));
+    unfollowed ??= copy.findChangedVariable(true);
     const { obstacle, special } = uses;
     if (obstacle === null || found.has(special)) continue;
     if (!tolerance.problems.includes(obstacle.problem)) {

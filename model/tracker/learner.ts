@@ -56,9 +56,14 @@ export class Learner {
     return [...new Set(ofStates.map(({ field }) => field))].sort();
   }
 
-  /** Checks a call, and learns from it. Returns what it does with its epochs, or its obstacle as a clause. */
+  /**
+   * Checks a call, and learns from it. Returns what it does with its epochs, or its obstacle as a clause.
+   *
+   * @throws InputError if it has changed a variable of the module. A later call might set that back
+   */
   check(call: Call): Uses | string {
     const uses = this.#copy.check(call, this.#epochs);
+    this.checkVariables(true);
     if (uses.obstacle === null && this.#needs.covers(call.kind, uses)) return uses;
     this.guess.link(this.#copy.trace(call));
     if (this.adoptPlaces()) return this.check(call);
@@ -99,8 +104,8 @@ export class Learner {
 
   /** @throws InputError if the calls so far have left something in a variable or an object of the module */
   checkVariables(isQuick = false): void {
-    const changed = this.#copy.findChangedVariable(isQuick);
-    if (changed !== undefined) throw giveUp(`${changed} is no part of a state, but calls change it`);
+    const change = this.#copy.findChangedVariable(isQuick);
+    if (change !== undefined) throw giveUp(change);
   }
 }
 

@@ -224,6 +224,12 @@ describe("a declaration of epochs", { tags: "long" }, () => {
     );
   });
 
+  test("is said to be only tested if a call changes a variable", async () => {
+    const sketch = { top: "let heard = 0;", on: "Round: (state, { term }) => (heard++, [{ ...state, term }])" };
+    const { out } = await run("check", ...save("counting", { ...following, ...sketch, model }));
+    expect(out).toContain("was only tested with some terms: the variable `heard` is no part of a state");
+  });
+
   test("gives no `holds` if the code really answers differently in that term", async () => {
     // A term in a text is no contradiction, and must not hide the one that follows it.
     const on = "Round: (_state, { term }) => (String(term), [{ term, role: choose(term) }])";

@@ -39,13 +39,6 @@ export const namesOfModules: readonly string[] = [
   "importMeta",
 ];
 
-/** Whether a source belongs to a package. The helpers of this one do so wherever it lies. */
-export function isOfLibrary(file: string): boolean {
-  const ours = ["spec", "dist"].map((folder) => join(packageRoot(), folder, sep));
-  const inPackage = file.startsWith(packageRoot() + sep) ? file.slice(packageRoot().length) : file;
-  return inPackage.split(sep).includes("node_modules") || ours.some((folder) => file.startsWith(folder));
-}
-
 /** @throws if esbuild cannot bundle the module, for example for an `await` at its top level */
 export async function bundleModule({ file, exported, directory, compilerOptions, offered }: Module): Promise<Bundle> {
   const contents = `export { ${exported} as default } from ${JSON.stringify(file)};`;

@@ -2,15 +2,7 @@
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import type MagicString from "magic-string";
-
-/**
- * Says whether a node of a bundle comes from a library. esbuild begins each file with a comment that has its path, and puts
- * its own helpers before the first.
- */
-export function findLibraries(code: string, isLibrary: (path: string) => boolean): (node: t.Node) => boolean {
-  const files = [...code.matchAll(/^ {2}\/\/ (.+)$/gm)].map(({ index, 1: path }) => [index, isLibrary(path!)] as const);
-  return ({ start }) => files.findLast(([index]) => index < start!)?.[1] ?? files.length > 0;
-}
+import type { Origins } from "./origins.ts";
 
 /**
  * Rewrites a node if it has variables, or creates an object. Libraries are left out: XState counts its actors, and Redux
@@ -23,14 +15,15 @@ export function nameVariables(
   node: t.Node,
   parent: t.Node | null,
   variables: string,
-  isOfLibrary: (node: t.Node) => boolean,
+  { isOfLibrary, isTemporary }: Origins,
 ): void {
   if (node.type === "ClassBody" && !isOfLibrary(node)) nameClass(script, node, variables);
   if (createsObject(node) && !isOfLibrary(node)) nameObject(script, node, variables);
   const patterns = listBound(node, parent).filter((pattern) => !isOfLibrary(pattern));
+  const names = [...new Set(patterns.flatMap(listNames))].filter((name) => !isTemporary(name));
   // Only an inner function can keep a variable beyond the end of its scope.
-  if (patterns.length === 0 || !hasFunction(node)) return;
-  const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
+  if (names.length === 0 || !hasFunction(node)) return;
+  const readers = names.map((name) => `["${name}"]: () => ${name}`).join(", ");
   const naming = `${variables}.isLoading && ${variables}.add({ ${readers} })`;
   const [first] = listStatements(node);
   const body = first ?? (node as t.Function | t.For | t.CatchClause).body;

@@ -31,24 +31,20 @@ import { parse } from "@babel/parser";
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import MagicString from "magic-string";
-import { findLibraries, nameVariables } from "./name-variables.ts";
+import { nameVariables } from "./name-variables.ts";
+import { type Origins, ownOrigins } from "./origins.ts";
 
 /** The name of the runtime in the rewritten script. */
 export const runtimeName = "$interregnum";
 
-/**
- * The rewritten script, which also knows where its parts came from.
- *
- * @param isLibrary - gets the path of a source, as the bundle names it
- */
-export function rewrite(code: string, isLibrary: (path: string) => boolean = () => false): MagicString {
+/** The rewritten script, which also knows where its parts came from. */
+export function rewrite(code: string, origins: Origins = ownOrigins): MagicString {
   const script = new MagicString(code);
   const { program } = parse(code, { createParenthesizedExpressions: true, attachComment: false });
-  const isOfLibrary = findLibraries(code, isLibrary);
   walk(program as never, {
     leave(node: unknown, parent: unknown) {
-      rewriteNode(script, node as t.Node, parent as t.Node | null, isOfLibrary);
-      nameVariables(script, node as t.Node, parent as t.Node | null, `${runtimeName}.variables`, isOfLibrary);
+      rewriteNode(script, node as t.Node, parent as t.Node | null, origins.isOfLibrary);
+      nameVariables(script, node as t.Node, parent as t.Node | null, `${runtimeName}.variables`, origins);
     },
   });
   return script;

@@ -15,7 +15,6 @@
  * `raise` is 1, and 0 is special. If `votedIn` got `state.term` and were not known to hold epochs, the check would end with an
  * obstacle. The caller would then trace the call, and learn that place.
  */
-import { resolve } from "node:path";
 import { types } from "node:util";
 import { Script } from "node:vm";
 import type MagicString from "magic-string";
@@ -29,7 +28,8 @@ import { elsewhere, type Place } from "../places.ts";
 import { checkResult } from "../results.ts";
 import { formOf, noteUses, peek, seal, sealOpaque, setClassOfNumbers, type Tolerance, Uses } from "../sealed.ts";
 import { type Maker, mapNumbers, mayBeEpoch, opaque, type Replace } from "../values.ts";
-import { type Bundle, exportsName, isOfLibrary } from "./bundle.ts";
+import { type Bundle, exportsName } from "./bundle.ts";
+import { findOrigins } from "./origins.ts";
 import { allowedGlobals, Realm } from "./realm.ts";
 import { rewrite, runtimeName } from "./rewrite.ts";
 import { createRuntime } from "./runtime.ts";
@@ -69,7 +69,7 @@ export class TrackedCopy {
     this.#bundle = bundle;
     let compiled: Script;
     try {
-      this.#script = rewrite(bundle.code, (path) => isOfLibrary(resolve(bundle.directory, path)));
+      this.#script = rewrite(bundle.code, findOrigins(bundle));
       // A global of a realm takes far longer to read than a variable.
       const variables = `const { ${allowedGlobals.join(", ")} } = this;`;
       this.#script.prepend(`(function () { "use strict"; const ${runtimeName} = this.${runtimeName}; ${variables} `);
@@ -112,7 +112,7 @@ export class TrackedCopy {
     return uses;
   }
 
-  /** A variable or an object in which the checked calls have left something, if any, in words. */
+  /** Says in a clause where the checked calls have left something behind, if anywhere. */
   findChangedVariable(isQuick = false): string | undefined {
     return this.#checking.realm.variables.findChanged(isQuick);
   }

@@ -12,7 +12,7 @@
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind in any of
  * that. It lacks the variables of libraries, and an object that a library or a built-in function has created, unless a
- * described variable or field has it.
+ * described variable, field or entry has it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.
@@ -83,12 +83,18 @@ export class Variables {
   }
 
   /**
-   * A variable or an object that has changed since the module was loaded, in words; `undefined` if none has.
+   * Says in a clause which variable or object has changed since the module was loaded; `undefined` if none has.
    *
    * @param isQuick - for a check after each call, which leaves out hidden fields, the names of fields, and new fields of
    * functions and built-in objects
    */
   findChanged(isQuick = false): string | undefined {
+    if (this.#iterator !== undefined) return `${this.#iterator} has an iterator that calls could advance`;
+    const name = this.#findName(isQuick);
+    return name && `${name} is no part of a state, but calls change it`;
+  }
+
+  #findName(isQuick: boolean): string | undefined {
     const assigned = this.#readers.find(([, read], i) => !Object.is(readIfSet(read), this.#values[i]));
     const hasChanged = ({ object, parts, values }: Description): boolean =>
       isQuick && values !== null ? hasOtherValues(object, values) : differ(listParts(object), parts);
@@ -96,7 +102,7 @@ export class Variables {
       ? undefined
       : this.#builtIns.find(({ object, keys }) => differ(Reflect.ownKeys(object), keys));
     if (extended !== undefined) return `the object \`${extended.name}\``;
-    return this.#iterator ?? assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name;
+    return assigned?.[0] ?? (isQuick ? this.#likely : this.#open).find(hasChanged)?.name;
   }
 
   /** Describes a value and all that it leads to. */

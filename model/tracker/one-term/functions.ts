@@ -100,8 +100,6 @@ export class Functions {
     if (this.#learner.epochs !== this.shapes.epochs) throw learned();
     if (typeof uses === "string") throw giveUp(uses);
     if (uses.hasComparedObjects) throw giveUp(`the function ${name} compares two stored objects by identity`);
-    // A later call might set the variable back.
-    this.#learner.checkVariables(true);
     const coded = codes.get(uses)!;
     const answer = coded.parts.map((part, i): Symbolic => {
       const { shape, terms } = this.shapes.split(part, findPlaceOfPart(name, i));

@@ -70,9 +70,16 @@ describe("a variable of the module", () => {
   test("may not keep a term between two calls", async () => {
     const top = "let highest = 0; const note = (term) => { if (term > highest) highest = term; };";
     const model = await trackToy({ top, on: "Round: (state, { term }) => (note(term), [state])" });
-    expect(expectObstacle(model)).toBe(
-      `\`term > highest\` ${site} uses a term that a variable of the module has kept from an earlier call`,
-    );
+    expect(expectObstacle(model)).toBe("the variable `highest` is no part of a state, but calls change it");
+  });
+
+  test("may not be changed by a call, even if a later one sets it back", async () => {
+    const model = await trackToy({
+      top: "let silent = 0;",
+      on: `start: (...given) => (silent++, usual.start(...given)),
+        round: (state) => ((silent = 0), usual.round(state))`,
+    });
+    expect(expectObstacle(model)).toBe("the variable `silent` is no part of a state, but calls change it");
   });
 
   test.each([
@@ -89,14 +96,18 @@ describe("a variable of the module", () => {
 describe("a setting reaches the copy, too", () => {
   const top = "let last; const configure = () => { last = 57; return []; };";
   const on = "Round: (state, { term }) => leadIf(term === last, state)";
-  const obstacle = /^`term === last` in election.ts:\d+ depends on the size of a term$/;
 
   test.each([
     ["init", { protocol: "init: (...given) => (configure(), protocol.init(...given))" }],
     ["requests", { model: "requests: configure" }],
-    ["a call that is marked as pure", { top: `${top} /* @__PURE__ */ configure();` }],
   ])("if it is stored by %s", async (_what, parts) => {
-    expect(expectObstacle(await trackToy({ top, on, ...parts }))).toMatch(obstacle);
+    const model = await trackToy({ top, on, ...parts });
+    expect(expectObstacle(model)).toBe("the variable `last` is no part of a state, but calls change it");
+  });
+
+  test("if it is stored by a call that is marked as pure", async () => {
+    const model = await trackToy({ top: `${top} /* @__PURE__ */ configure();`, on });
+    expect(expectObstacle(model)).toMatch(/^`term === last` in election.ts:\d+ depends on the size of a term$/);
   });
 });
 
@@ -170,6 +181,18 @@ describe("the tracker gives up on a file that", () => {
     onTestFinished(() => void vi.unstubAllGlobals());
     expect(expectObstacle(await trackToy(sketch))).toMatch(obstacle);
   });
+});
+
+test("a library may not keep a term between two calls", async () => {
+  const model = await trackToy({
+    top: 'import { note } from "./vendor/node_modules/tiny/index.mjs";',
+    on: "Round: (state, { term }) => (note(term), [state])",
+    files: {
+      "vendor/node_modules/tiny/index.mjs":
+        "let highest = 0; export const note = (term) => { if (term > highest) highest = term; };",
+    },
+  });
+  expect(expectObstacle(model)).toContain("uses a term that a variable of the module has kept from an earlier call");
 });
 
 test("a CommonJS library may keep a cache in one of its modules", async () => {

@@ -611,6 +611,12 @@ export const shortcuts: readonly Shortcut[] = [
     ],
   },
   {
+    name: "tracker: variables",
+    // No call may change a variable of the module, even if a later one sets it back.
+    test: "../../tracker/test/modules.test.ts",
+    weakened: [["../tracker/learner.ts", "this.checkVariables(true);", ""]],
+  },
+  {
     name: "opaque epochs",
     // A result that the tracker cannot follow may become the epoch of `leadership`. Then nothing may read it.
     test: "../../tracker/test/opaque.test.ts",

@@ -109,13 +109,16 @@ test.for<readonly [place: string, top: string, condition: string]>([
   ["a prototype", "const memo = Object.create({ stats: { n: 0 } });", "++memo.stats.n > 1e5"],
   ["a class without a name", "const memo = new (class { static n = 0; })();", "++memo.constructor.n > 1e5"],
   ["the target of a proxy", "const memo = new Proxy({ n: 0 }, {});", "++memo.n > 1e5"],
+  ["a variable with the name of a temporary one", "let _a = 0; const memo = () => ++_a;", "memo() > 1e5"],
   ["a symbol on globalThis", "", "++(globalThis[Symbol.for('refusals')] ??= { count: 0 }).count > 1e5"],
   ["a new field of Math", "", "(Math.refusals = (Math.refusals ?? 0) + 1) > 1e5"],
   ["an object on JSON", "JSON.memo = { count: 0 };", "++JSON.memo.count > 1e5"],
   ["a generator", "const memo = (function* () { for (let i = 0; i < 1e5; i++) yield i; })();", "memo.next().done"],
   ["an iterator", "const memo = Array.from({ length: 1e5 }).keys();", "memo.next().done"],
 ])("there is no yes if %s counts refusals", async ([, top, condition]) => {
-  expect(askOneTerm(await trackAuction({ top, rules: freeIf(condition) }))).toMatch(/calls change it|does not follow/);
+  expect(askOneTerm(await trackAuction({ top, rules: freeIf(condition) }))).toMatch(
+    /calls change it|calls could advance|does not follow/,
+  );
 });
 
 test("an object that no variable has is quoted", async () => {
@@ -128,6 +131,11 @@ test("an object that no variable has is quoted", async () => {
 test.for<readonly [what: string, top: string, condition: string]>([
   ["a list that was sorted while loading", "const [first] = [2, 1].sort();", "first === 2"],
   ["a class with an inferred name", "const Rules = class {};", "Rules.name !== 'Rules'"],
+  [
+    "?. in the field of a class",
+    "const setup = { timing: { beat: 2 } }; class Slip { beat = setup.timing?.beat; }",
+    "new Slip().beat === 1",
+  ],
   ["a generator function", "function* none() {}", "[...none()].length > 0"],
   ["an iterator that has ended", "const all = ((keys) => [...keys].map((key) => key))([1].keys());", "all.length > 1"],
 ])("%s counts nothing, and so costs no yes", async ([, top, condition]) => {
