@@ -124,8 +124,7 @@ export function* tryWholeFault(
   limits: Shared,
 ): Generator<Progress, Pick<Answer, "stepping">> {
   const { model, scenario, parameters, relativeEpochs = false } = cell;
-  const found = safety.filter(({ evidence }) => evidence.method !== "walks");
-  if (!needsRuns(found) || !isMilderForRecovery(cell)) return {};
+  if (!needsRuns(safety) || !isMilderForRecovery(cell)) return {};
   const asked = { model: changed(model, { claims: steppingDownClaims(scenario.nodes) }), parameters };
   return { stepping: [yield* decideFitted(asked, { scenario, way: { relativeEpochs, traces: false } }, limits)] };
 }
