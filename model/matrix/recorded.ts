@@ -102,7 +102,7 @@ function* decideSafety(
   const claims = isBrief && { claims: listLeadersClaims(cell).map(({ name }) => name) };
   const options = { ...limits, ...claims, graphs, testsBounds: true };
   const found = yield* decideFitted(cell, { ...fitted, way }, options);
-  const exploration = isBrief ? found : countKnownRuns(model, found);
+  const exploration = countKnownRuns(model, found);
   // A brief answer shows only the counterexample to epochs, by its length.
   const { word, because } = safetyIn(exploration.verdicts);
   const verdicts = exploration.verdicts.filter(({ claim }) => !isBrief || (word === "two" && claim === because));
