@@ -7,7 +7,8 @@
  * are, and which processes and links are slow. A long run changes its mood a few times.
  *
  * A pause, a fast clock and late messages come as a *spell* of several ticks with one victim, since a single tick of
- * these rarely changes anything. A run that continues an earlier one often begins with a fault.
+ * these rarely changes anything. A spell of another kind often follows at once. A run that continues an earlier one
+ * often begins with a fault.
  */
 import { leads } from "../../../spec/world.ts";
 import { type BudgetName, budgetIn } from "../semantics/scenario.ts";
@@ -177,10 +178,17 @@ export class Driver implements Weights {
       const position = spell.type === "lateTick" ? -1 : spell.victim;
       const isTaken = run.take({ type: spell.type, position });
       const isOver = isTaken ? --spell.ticks === 0 : !run.has(`${spell.type}s` as BudgetName) || !run.take(move);
-      if (isOver) this.#spell = null;
+      if (isOver) this.#spell = this.#drawSequel(spell);
       return isTaken || !isOver;
     }
     return this.#take(move);
+  }
+
+  /** The errors of two clocks add up only if they fall into the time of one timer. `null` if no spell follows. */
+  #drawSequel({ type, victim }: Spell): Spell | null {
+    const others = this.#faults.filter((name) => name.endsWith("Ticks") && name !== `${type}s` && this.#run.has(name));
+    if (others.length === 0 || this.#dice.chance(0.25)) return null;
+    return drawSpell(this.#run, this.#dice.pick(others), this.#dice.pick([victim, this.#drawVictim()]), this.#dice);
   }
 
   #take(move: Move): boolean {

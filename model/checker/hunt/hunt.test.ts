@@ -12,6 +12,7 @@ import {
   recoverable,
   sometimes,
 } from "../../../spec/claim.ts";
+import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { send, setTimer } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
@@ -98,6 +99,12 @@ describe("claims about states", () => {
   test("A bug that needs another fault is not found, and a `sometimes` gets an example", () => {
     const model = createModel(greet, [atMostOnce, sometimes("greeted", isGreeted)]);
     expect(run(model, { ...faults, duplicates: 0 })).toMatchObject([{ kind: "catch", claim: { name: "greeted" } }]);
+  });
+
+  test("A pause and late messages add up until a lease has two holders", { tags: "long" }, () => {
+    const model = { ...registry["lease"]!.model, claims: [atMostOneLeads()] };
+    const found = run(model, { nodes: 3, missedTicks: 3, lateTicks: 3 }, { moves: 10_000 });
+    expect(found.map(listActions)).toEqual([expect.arrayContaining(["missedTick", "lateTick"])]);
   });
 
   test("The same seed gives the same result, and another seed gives other runs", () => {
