@@ -24,8 +24,8 @@ export interface Budget {
   readonly plain: number;
   /** The states of any other search that may have no end. */
   readonly further: number;
-  /** A lower limit for one with relative epochs, if these may drift apart. */
-  readonly despiteDrift: number;
+  /** A lower limit for one that seldom ends: with few messages in flight, or with relative epochs that may drift apart. */
+  readonly brief: number;
   /** The work of a search that may have no end, once something is seen to grow. A long counter may still have an end. */
   readonly workDespiteGrowth: number;
   /** The states of a search that seems to have an end. */
@@ -56,7 +56,7 @@ const ofCheck: Budget = {
   first: 30_000,
   plain: 1_500_000,
   further: 1_500_000,
-  despiteDrift: 200_000,
+  brief: 200_000,
   workDespiteGrowth: 2_500,
   whole: usualMostStates,
   graph: 2_000_000,
@@ -82,7 +82,7 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
     first: Math.min(ofCheck.first, states),
     plain: states,
     further: states,
-    despiteDrift: states,
+    brief: states,
     workDespiteGrowth: 2_500 * Math.max(1, times),
     whole: states,
     graph: states,
@@ -108,7 +108,7 @@ function limitCheck(states: number): Budget {
     first: Math.min(ofCheck.first, states),
     plain: Math.min(ofCheck.plain, states),
     further: Math.min(ofCheck.further, states),
-    despiteDrift: ofCheck.despiteDrift,
+    brief: ofCheck.brief,
     workDespiteGrowth: Math.max(ofCheck.workDespiteGrowth, states / 100),
     whole: states,
     graph: states,

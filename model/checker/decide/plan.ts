@@ -19,6 +19,7 @@ import {
 import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
 import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
+import { searchFewMessages } from "./steps/few-messages.ts";
 import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts";
 import { huntBeyondBounds, huntBriefly, huntLonger, huntWitnesses } from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
@@ -51,6 +52,7 @@ const usualPlan: Plan = [
   // 6. More runs and more states, before the searches that can take minutes.
   [searchIfGrowing, "required"],
   [huntLonger, "once"],
+  [searchFewMessages, "required"],
   // 7. The whole search.
   [searchRunsInSets, "required"],
   [searchWhole, "required"],

@@ -28,7 +28,7 @@ export function* searchRelatively(inquiry: Inquiry, { rung, claims }: Question):
   // Walks can miss a drift: they restart a crashed process long before the others are far ahead. Default bounds give an
   // answer anyway.
   const isShort = drifts || mayDrift(scenario) || inquiry.hasDefaultBounds;
-  const maxStates = isShort ? Math.min(budget.further, budget.despiteDrift) : budget.further;
+  const maxStates = isShort ? Math.min(budget.further, budget.brief) : budget.further;
   const work = 2 * budget.workDespiteGrowth;
 
   if (scenario.nodes > 3 && suitsRounds(scenario) && !drifts && budget.patience > 0) {
