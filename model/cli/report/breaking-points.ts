@@ -205,26 +205,24 @@ export function describeOthers({ found, harmless, unfinished }: Combinations, wh
 /** How far the searches go before an amount is undecided. */
 export function describeLimits(maxStates: number): string {
   const [most, lower] = [maxStates, lowerLimit(maxStates)].map(grouped);
-  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. Aimed walks and searches within narrower bounds follow, as in the command check.`;
+  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. Random runs and searches within narrower bounds follow, as in the command check.`;
 }
 
 /** The command that finds a violation again, and shows its run. */
 export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "own" | "parameters">, run: Run): string {
   const scenario = { ...calmScenario, ...run.scenario };
   const { nodes, network, links, crashing } = scenario;
-  const { walks } = run;
   const spell = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   const flags = [
-    ...(nodes === calmScenario.nodes ? [] : [`--nodes ${nodes}`]),
+    // Otherwise `check` could show a run with more processes, or with a request.
+    `--nodes ${nodes}`,
+    ...(entry.model.requests === undefined || scenario.requests > 0 ? [] : ["--requests 0"]),
     ...budgetNames
       .filter((name) => budgetIn(scenario, name) > 0)
       .map((name) => `--${spell(name)} ${budgetIn(scenario, name)}`),
     ...(crashing === undefined ? [] : [`--crashing ${crashing.join()}`]),
     ...(network === calmScenario.network ? [] : [`--network ${network}`]),
     ...(links === null ? [] : [`--links ${linksAsTyped(links)}`]),
-    ...(walks === undefined
-      ? []
-      : [`--strategy aimed --walks ${walks.walks} --steps ${walks.steps} --seed ${walks.seed}`]),
     ...(run.states === 0 ? ["--max-states 1000"] : []),
     // Infinite runs are decided after the search, and that may not end by itself.
     ...(isSteppingDown(run.claim) ? [`--max-states ${Math.ceil(run.states / 10_000) * 20_000}`] : []),

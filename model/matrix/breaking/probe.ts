@@ -39,8 +39,6 @@ export interface Run {
   readonly scenario: Partial<Scenario>;
   readonly relativeEpochs: boolean;
   readonly symmetry: boolean;
-  /** Only if aimed walks found it: their number, their length and their seed. */
-  readonly walks?: { readonly walks: number; readonly steps: number; readonly seed: number };
   /** The number of states that the search stored; 0 for a run that was known. */
   readonly states: number;
 }
@@ -129,10 +127,9 @@ function describeRun({ claim, liveness, evidence }: ClaimResult): Run {
   // With an option that names a reduction, `check` would search state by state. Without one it gets to diagrams, too.
   const isOnDiagrams = liveness === undefined && (evidence.method === "rounds" || evidence.method === "diagrams");
   const { relativeEpochs, symmetry } = isOnDiagrams ? { relativeEpochs: false, symmetry: false } : evidence;
-  const { states, walks } = evidence;
+  const { states } = evidence;
   const scenario = listDifferences(evidence.scenario);
-  const walked = walks && { walks: { walks: walks.taken, steps: walks.steps, seed: walks.seed } };
-  return { claim, scenario, relativeEpochs, symmetry, states, ...walked };
+  return { claim, scenario, relativeEpochs, symmetry, states };
 }
 
 function listDifferences(scenario: Scenario): Partial<Scenario> {
