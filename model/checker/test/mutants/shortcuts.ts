@@ -520,7 +520,7 @@ export const shortcuts: readonly Shortcut[] = [
       [results, "else if (raise < 0)", "else if (false)"],
       ["../tracker/sealed.ts", "form.call !== running", "false"],
       ["../tracker/index.ts", "!isImported(file)", "false"],
-      [learner, "if (variable !== undefined) throw", "if (false) throw"],
+      [learner, "if (change !== undefined) throw", "if (false) throw"],
       ["../tracker/copy/bundle.ts", "sideEffects: !found.path.startsWith(compiled)", ""],
     ],
   },
