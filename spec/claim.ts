@@ -304,13 +304,19 @@ function aboutRuns<V extends Vocabulary, H>(
  *
  * If the model has a store, a safety claim under a leader crash is also made for a crash of the store. But
  * nothing is elected without the store, so a claim about infinite runs needs a premise that lets it stop for good.
+ * A premise that needs a majority allows more crashes only if the fairness of the claim requires restarts.
  */
 export function isClaimed<V extends Vocabulary>(claim: Claim<V>, circumstances: Circumstances): boolean {
   const { kind, under } = claim;
   if (kind === "sometimes") return under.some((crisis) => include(circumstances, crisis));
   if (claim.withoutRequests === true && circumstances.hasRequests === true) return false;
   const covering = under.filter((crisis) => covers(crisis, circumstances));
-  return covering.some((crisis) => !(isLiveness(claim) && losesStoreBeyond(crisis, circumstances)));
+  if (!isLiveness(claim)) return covering.length > 0;
+  const { outage } = circumstances;
+  const losesMajority = outage === "lasting" || (outage === "brief" && (claim.fairness?.returns ?? "none") === "none");
+  return covering.some(
+    (crisis) => !losesStoreBeyond(crisis, circumstances) && !(crisis.needsMajority === true && losesMajority),
+  );
 }
 
 type OfStates<V extends Vocabulary> = StateClaim<V>["holds"];

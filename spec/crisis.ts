@@ -15,6 +15,32 @@ export type Hazard =
   | "missing link"
   | "delay";
 
+/** The hazards whose fault has another name in reports, in the matrix and for `--crisis`. */
+const faultNames = {
+  crash: "leader crash",
+  restart: "crash and return",
+  loss: "lost message",
+  duplication: "duplicated message",
+  reordering: "reordered messages",
+  asynchrony: "slow network",
+  pause: "paused process",
+  delay: "late messages",
+} as const;
+
+type Hyphenated<Name extends string> = Name extends `${infer First} ${infer Rest}`
+  ? `${First}-${Hyphenated<Rest>}`
+  : Name;
+
+type SpacedName = Hazard | (typeof faultNames)[keyof typeof faultNames];
+
+/** A fault as a report prints it (`"slow network"`), as `--crisis` takes it (`"slow-network"`), or as a {@link Hazard}. */
+export type FaultName = SpacedName | Hyphenated<SpacedName>;
+
+/** The name under which reports print a hazard. It is that of its mildest crisis. */
+export function nameHazard(hazard: Hazard): string {
+  return (faultNames as Partial<Record<Hazard, string>>)[hazard] ?? hazard;
+}
+
 /** A named crisis: the hazards that occur together in it. */
 export interface Crisis {
   readonly name: string;
@@ -22,6 +48,8 @@ export interface Crisis {
   readonly hazards: readonly Hazard[];
   /** How often each of its hazards can happen: once at most, or any number of times. */
   readonly times: "once" | "any number of times";
+  /** Set if a claim about infinite runs is made only while a majority of the processes runs, and the store. */
+  readonly needsMajority?: true;
 }
 
 /** What can go wrong in a scenario: the hazards, and the highest number of times that one of them can happen. */
@@ -35,6 +63,8 @@ export interface Circumstances {
   readonly store?: number;
   /** Set if clients may make requests. */
   readonly hasRequests?: true;
+  /** Set if so many processes may crash that no majority runs. The outage is `brief` if each of them can restart. */
+  readonly outage?: "brief" | "lasting";
 }
 
 /** Nothing goes wrong. */
@@ -165,6 +195,16 @@ export const lateMessages: Crisis = {
   times: "any number of times",
 };
 
+/** The faults after which every election should have a leader again. They are the default premise of `oneLeadsForGood`. */
+export const passingFaults: Crisis = {
+  name: "faults that pass",
+  words:
+    "crashes, restarts, lost, duplicated or reordered messages, pauses, and partitions that heal, while a majority runs",
+  hazards: ["crash", "restart", "loss", "duplication", "reordering", "partition", "pause"],
+  times: "any number of times",
+  needsMajority: true,
+};
+
 /** Every crisis of the matrix, in the order of its columns. */
 export const crises: readonly Crisis[] = [
   calm,
@@ -185,12 +225,14 @@ export const crises: readonly Crisis[] = [
 ];
 
 /**
- * The crisis in which everything can go wrong except the given hazards. Use it for `under`.
+ * The crisis in which everything can go wrong except the given faults. Use it for `under`.
  *
  * @remarks
- * If asynchrony is excluded, delay is excluded too, since asynchrony includes it.
+ * Without a slow network there are no late messages either. Without a leader crash no process crashes at all.
+ *
+ * @throws TypeError if there is no such fault
  */
-export function everythingBut(...spared: readonly Hazard[]): readonly Crisis[] {
+export function everythingBut(...names: readonly FaultName[]): readonly Crisis[] {
   const all: readonly Hazard[] = [
     "crash",
     "restart",
@@ -207,8 +249,14 @@ export function everythingBut(...spared: readonly Hazard[]): readonly Crisis[] {
     "missing link",
     "delay",
   ];
-  const words =
-    spared.length === 0 ? "everything that can go wrong" : `everything that can go wrong but ${spared.join(", ")}`;
+  const spared = names.map((name) => {
+    const spaced = String(name).replaceAll("-", " ");
+    const found = all.find((hazard) => hazard === spaced || nameHazard(hazard) === spaced);
+    if (found !== undefined) return found;
+    throw new TypeError(`everythingBut has no fault "${name}". Choose among: ${all.map(nameHazard).join(", ")}`);
+  });
+  const exceptions = spared.length === 0 ? "" : ` but ${spared.map(nameHazard).join(", ")}`;
+  const words = `everything that can go wrong${exceptions}`;
   return [
     { name: words, words, hazards: all.filter((hazard) => !hasHazard(spared, hazard)), times: "any number of times" },
   ];
@@ -263,5 +311,6 @@ export function losesStoreBeyond(crisis: Crisis, { hazards, crashing, store }: C
   const hasReturn = (some: readonly Hazard[]): boolean => some.includes("restart") || some.includes("amnesia");
   const mayCrash = store !== undefined && hazards.includes("crash") && (crashing?.includes(store) ?? true);
   if (!mayCrash || hasReturn(hazards)) return false;
-  return crisis.name === leaderCrash.name || (crisis.times === "once" && hasReturn(crisis.hazards));
+  if (crisis.name === leaderCrash.name || crisis.needsMajority === true) return true;
+  return crisis.times === "once" && hasReturn(crisis.hazards);
 }

@@ -2,12 +2,12 @@
 
 import { alwaysEventually, eventuallyAlways, type LivenessClaim, recoverable } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
-import { type Crisis, calm, leaderCrash } from "../crisis.ts";
+import { type Crisis, calm, leaderCrash, passingFaults } from "../crisis.ts";
 import { titled } from "../titles.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type World } from "../world.ts";
 
-/** Every election should recover from these. None can from all faults: on a slow network, timeouts may never stop. */
+/** The default premises of the other claims about recovery. On a slow network, timeouts may never stop. */
 export const usualPremises: readonly Crisis[] = [calm, leaderCrash];
 
 /**
@@ -20,10 +20,13 @@ export const usualPremises: readonly Crisis[] = [calm, leaderCrash];
  * While a link has failed, the claims about recovery count no leader that is `isolated`. If all processes are, no
  * protocol can elect, and the claims ask for nothing until the link heals.
  *
- * @param under - the crises under which it is claimed; by default without faults, and with one crash
+ * `interregnum check` demands this claim of every election that lacks it. Give it other premises to promise less, or `[]`
+ * to promise nothing.
+ *
+ * @param under - the crises under which it is claimed; by default {@link passingFaults}
  */
 export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
-  under: readonly Crisis[] = usualPremises,
+  under: readonly Crisis[] = [passingFaults],
 ): LivenessClaim<V> {
   return eventuallyAlways<V>("one leads for good", oneLeads, {
     ...titled("one leads for good", "eventually one leader stays"),

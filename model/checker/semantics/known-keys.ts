@@ -6,7 +6,6 @@
  * verdict depends. Any other key is reported.
  */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
-import { everythingBut } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance, findMeant, simplify, type Tolerance } from "../../../spec/spelling.ts";
 import { isPlainObject } from "../../../spec/values.ts";
@@ -157,7 +156,6 @@ function listUnusedIn(claim: Claim): readonly string[] {
   const { name, history, witness, needs = {} } = claim;
   return [
     ...readKeys(claim, ofClaims, `the claim ${shown(name)}`),
-    ...listUnknownHazards(claim),
     ...readKeys(needs, ["words", "isMet", "isCondition"], `needs of the claim ${shown(name)}`),
     ...(history === undefined ? [] : readKeys(history, ofHistories, `the history variable ${shown(history.name)}`)),
     ...(!isLiveness(claim) && "fairness" in claim
@@ -169,16 +167,6 @@ function listUnusedIn(claim: Claim): readonly string[] {
     ...(witness === undefined ? [] : listUnusedIn(witness)),
     ...(witness?.witness === undefined ? [] : [`The witness of ${shown(name)} has a witness of its own.`]),
   ];
-}
-
-/** `everythingBut` ignores a hazard that it does not know, and only the name of its crisis still has it. */
-function listUnknownHazards({ name, under = [] }: Claim): readonly string[] {
-  const [everything] = everythingBut();
-  const spared = under.flatMap((crisis) => String(crisis.name).split(`${everything!.name} but `)[1]?.split(", ") ?? []);
-  const given = Object.fromEntries(spared.map((hazard) => [hazard, true]));
-  const { hazards } = everything!;
-  const unknown = readKeys(given, hazards, `everythingBut in the claim ${shown(name)}`);
-  return unknown.map((sentence) => `${sentence} It takes these names: ${hazards.join(", ")}.`);
 }
 
 /**

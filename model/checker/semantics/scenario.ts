@@ -1,6 +1,6 @@
 /** The scenario of an exploration: how many processes, which network and timing, and how many faults. */
 
-import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
+import { type Circumstances, type Hazard, nameHazard, slowNetwork } from "../../../spec/crisis.ts";
 import type {
   BudgetName,
   Budgets,
@@ -87,6 +87,17 @@ export function hazards(scenario: Scenario): readonly Hazard[] {
   return may.filter(([, isThere]) => isThere).map(([hazard]) => hazard);
 }
 
+/** The names of some hazards, for a report. A crash has no name of its own beside a fault that begins with one. */
+export function nameHazards(some: readonly Hazard[]): readonly string[] {
+  const hasOwnRestart = some.includes("torn step") || some.includes("lost write");
+  const hasOwnCrash = hasOwnRestart || some.includes("restart") || some.includes("amnesia");
+  const isSaid = (hazard: Hazard): boolean =>
+    (hazard === "crash" && hasOwnCrash) ||
+    (hazard === "restart" && hasOwnRestart) ||
+    (["loss", "duplication", "reordering"].includes(hazard) && slowNetwork.hazards.every((one) => some.includes(one)));
+  return some.filter((hazard) => !isSaid(hazard)).map(nameHazard);
+}
+
 /**
  * The hazards of a scenario, and how often a fault may occur at most.
  *
@@ -109,12 +120,14 @@ export function circumstances(scenario: Scenario, model: { readonly store?: numb
   );
   const { crashing } = scenario;
   const { store } = model;
+  const mostDown = Math.min(crashes, crashing?.length ?? crashes);
   return {
     hazards: hazards(scenario),
     times,
     ...(crashing && { crashing }),
     ...(store !== undefined && { store }),
     ...(scenario.requests > 0 && { hasRequests: true }),
+    ...(2 * mostDown >= scenario.nodes && { outage: restarts >= crashes ? "brief" : "lasting" }),
   };
 }
 

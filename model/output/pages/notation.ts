@@ -1,5 +1,5 @@
 /** The signs in the tables and formulas of a page. A page explains those that it uses, and no others. */
-import { nameFault } from "../text/standard-names.ts";
+import { standardFaultNames } from "../text/standard-names.ts";
 import { bracket, explainWords } from "../text/vocabulary.ts";
 import { listed } from "../text/words.ts";
 import { escapeText, writeCode, writeList } from "./markdown.ts";
@@ -33,8 +33,8 @@ const vacuous = "true only vacuously here; the section of the claim says what di
 
 /** Markdown: what the field calls these faults, where it has another word. */
 export function explainFaults(explored: readonly Explored[]): readonly string[] {
-  const renamed = explored.filter(({ name, isFault }) => isFault && nameFault(name) !== name);
-  const names = renamed.map(({ name }) => `*${name}* is “${nameFault(name)}”`);
+  const renamed = explored.filter(({ name, isFault }) => isFault && Object.hasOwn(standardFaultNames, name));
+  const names = renamed.map(({ name }) => `*${name}* is “${standardFaultNames[name]}”`);
   return names.length === 0 ? [] : [`In the words of the field, ${listed(names)}.`];
 }
 

@@ -5,7 +5,6 @@ import { type Crisis, crises, hasHazard } from "../../../spec/crisis.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { failingLinkBudget } from "../text/failing-links.ts";
 import { linksInWords } from "../text/links.ts";
-import { nameFault } from "../text/standard-names.ts";
 import { capitalize, counted, listed } from "../text/words.ts";
 import { escapeText } from "./markdown.ts";
 import { type Explored, listResults } from "./subject.ts";
@@ -50,15 +49,15 @@ function sortPremises(claim: Claim, all: readonly Explored[]): Premises {
 
 /** Markdown: that these faults do not occur. After a single “no”, the end of a long list would read as a demand. */
 export function ruleOut(faults: readonly string[]): string {
-  const names = faults.map((fault) => escapeText(nameFault(fault)));
+  const names = faults.map((fault) => escapeText(fault));
   return names.length > 2 ? `none of: ${names.join(", ")}` : `no ${listed(names, "or")}`;
 }
 
-/** Markdown: what a promise assumes, in the words of the field and short enough for a table. */
+/** Markdown: what a promise assumes, short enough for a table. */
 export function summarizePremises(claim: Claim, all: readonly Explored[]): string {
   const { broad, hasKnown, once, often, own, allowsLateStarts } = sortPremises(claim, all);
-  const single = once.length === 0 ? [] : [`a single ${listed(once.map(nameFault), "or")}`];
-  const alone = often.length === 0 ? [] : [`only ${listed(often.map(nameFault), "or")}`];
+  const single = once.length === 0 ? [] : [`a single ${listed(once, "or")}`];
+  const alone = often.length === 0 ? [] : [`only ${listed(often, "or")}`];
   const narrow = [...single, ...alone];
   const choices = [
     ...broad.map((crisis) => {

@@ -5,7 +5,6 @@
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { calm, crises } from "../../../spec/crisis.ts";
 import { nameClaim } from "../text/claims.ts";
-import { nameFault } from "../text/standard-names.ts";
 import { capitalize, counted, listed } from "../text/words.ts";
 import { summarizeCommonFaults } from "./common-faults.ts";
 import { escapeText, writeTable } from "./markdown.ts";
@@ -133,7 +132,7 @@ function describeRequestsElsewhere(checked: readonly Result[], promised: readonl
 
 /** Markdown: where something was found, such as “under disk loss”. Of many faults, it names only the first two. */
 function locate(faults: readonly string[]): string {
-  const names = faults.filter((fault) => fault !== calm.name).map((fault) => escapeText(nameFault(fault)));
+  const names = faults.filter((fault) => fault !== calm.name).map((fault) => escapeText(fault));
   if (names.length < faults.length)
     return `even without a fault${names.length === 0 ? "" : `, and in ${counted(names.length, "other scenario")}`}`;
   return `under ${listed(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} more`] : names)}`;
@@ -188,7 +187,7 @@ function summarizeRecovered(recovered: readonly string[], others: readonly strin
     const exceptions = others.length === 0 ? "" : ` ${capitalize(ruleOut(others))}.`;
     return `A single fault, then timely messages.${exceptions}`;
   }
-  const names = recovered.map((fault) => escapeText(nameFault(fault)));
+  const names = recovered.map((fault) => escapeText(fault));
   return `Only ${names.length === 1 ? names[0] : `one of: ${names.join(", ")}`}. Then timely messages.`;
 }
 

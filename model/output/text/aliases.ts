@@ -20,7 +20,7 @@ export const algorithmAliases: Aliases = {
   "record-lease": ["lease over a database", "lease over a store"],
 };
 
-/** A report names the faults of a scenario, too, as in “not promised under restart”. Each means its mildest crisis. */
+/** The name of a hazard means its mildest crisis. */
 export const crisisAliases: Aliases = addAliases(standardFaultNames, {
   calm: ["calm: no fault", "no fault"],
   "leader crash": ["crash", "a node crashes", "a crash"],

@@ -1,4 +1,4 @@
-/** What the field calls our faults and claims. Pages show these names, and commands accept them as aliases. */
+/** What the field calls our faults and claims. Pages explain our names with these, and commands accept them as aliases. */
 
 /** By the name of a crisis. A name that explains itself has no entry. */
 export const standardFaultNames: Readonly<Record<string, string>> = {
@@ -28,8 +28,3 @@ export const standardClaimNames: Readonly<Record<string, string>> = {
   "what is chosen stays chosen": "P2b",
   "proposals obey the rule": "P2c",
 };
-
-/** The field's name for a crisis, or else ours. */
-export function nameFault(crisis: string): string {
-  return Object.hasOwn(standardFaultNames, crisis) ? standardFaultNames[crisis]! : crisis;
-}

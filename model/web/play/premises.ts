@@ -1,6 +1,7 @@
 /** Says what may go wrong in a game. */
 import { hazards, type Scenario } from "../../checker/index.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
+import { nameHazards } from "../../checker/semantics/scenario.ts";
 import { failingLink } from "../../output/text/failing-links.ts";
 import { counted } from "../../output/text/words.ts";
 import type { Game } from "./game.ts";
@@ -13,7 +14,8 @@ export function describeFaults({ setting, scenario }: Game): string {
 
 /** The names of the faults in a scenario. Among its hazards, a failing link is a partition and a missing link. */
 export function nameFaults(scenario: Scenario): readonly string[] {
-  return hasFailingLinks(scenario) ? [...hazards({ ...scenario, partitions: 0 }), failingLink] : hazards(scenario);
+  if (!hasFailingLinks(scenario)) return nameHazards(hazards(scenario));
+  return [...nameHazards(hazards({ ...scenario, partitions: 0 })), failingLink];
 }
 
 function listSentences({

@@ -2,7 +2,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
   always,
-  everythingBut,
   type Model,
   noRefusedLeaderStays,
   oneLeaderPerEpoch,
@@ -46,7 +45,6 @@ describe.each(Object.entries(ways))("%s", (_name, check) => {
     ["witness", { claims: [change(claim, { witnes: sometimes("never", () => false) })] }],
     ["shift", { claims: [change(claim, { history: change(history, { shfit: same }) })] }],
     ["parameters", { configurations: () => [{ processes: [1, 2, 3], paramters: {} }] }],
-    ["partition", { claims: [change(claim, { under: everythingBut("partitions" as never) })] }],
     ["durable", { epochs: { state: same, message: same, durabel: same } }],
   ])("refuses a misspelling of %s in the model", (meant, more) => {
     expect(() => check(change(idle, more))).toThrow(`Did you mean "${meant}"?`);
