@@ -13,6 +13,8 @@ export interface OneTermYes {
   readonly calls: number;
   /** The names of the fields that hold terms. */
   readonly fields: readonly string[];
+  /** Whether it also covers lost disks and writes. */
+  readonly needsNoDisk: boolean;
 }
 
 /** An obstacle is a clause that says why there is no yes. `null` if the search is not for such a model or claim. */

@@ -1,5 +1,6 @@
 /** Finds, for each function of a model, the same function in the tracked copy: its twin. */
 import type { Claim } from "../../../spec/claim.ts";
+import { findLemma } from "../../../spec/lemmas.ts";
 import type { Model } from "../../../spec/model.ts";
 import { encodeProtocol } from "../../../spec/plain-state.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
@@ -29,6 +30,7 @@ export function findTwins(exports: unknown, model: Model): Functions {
     if (twin?.name !== original.name) throw new Error("it then exports other claims");
     pair(original, twin, "holds");
     pair(original, twin, "calls");
+    pair(findLemma(original), findLemma(twin), "holds");
     pair(original.history, twin.history, "next");
     if (original.witness !== undefined) pairClaims(original.witness, twin.witness);
   };

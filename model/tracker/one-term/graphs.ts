@@ -110,6 +110,19 @@ export class Graphs {
     }
   }
 
+  /**
+   * Whether a lost disk or write leads only to nodes that the graphs have. A process then starts from its first node, or
+   * with the disk of an earlier state. Only that of a state before its start step may have no node.
+   */
+  hasEarlierDisks(): boolean {
+    return this.all.every(({ nodes, process }) => {
+      const disks = new Set(nodes.filter(({ status }) => status === "down").map(({ value }) => value));
+      return nodes
+        .filter(({ status }) => status === "starting")
+        .every(({ value }) => this.ranks.call(process.durable, [value]).every(([disk]) => disks.has(disk!)));
+    });
+  }
+
   /** An event without terms. */
   findEvent(event: Event): Ranked {
     const { shape } = this.ranks.shapes.split(event, roots.event);

@@ -23,13 +23,14 @@
  * | a first term is too high, or a list keeps growing | `../guess.ts` |
  * | a term is a key of a set or a map | `shapes.ts` |
  * | a leader has no epoch, or one that is no term | `leaders.ts` |
- * | a claim reads another process, a message or a history variable | `one-process.ts`, `views.ts` |
+ * | a claim without a lemma reads another process, a message or a history variable | `one-process.ts`, `views.ts` |
  * | the model has `initialStates`, or a limit is reached | here |
  *
  * A yes is for the configurations and the offered requests of one number of processes. The caller must keep it from
- * amnesia and lost writes, and must find a real run in which somebody leads.
+ * amnesia and lost writes unless it says otherwise, and must find a real run in which somebody leads.
  */
 import type { Claim } from "../../../spec/claim.ts";
+import { findLemma } from "../../../spec/lemmas.ts";
 import type { OneTermAnswer, Setting } from "../../checker/all-epochs/index.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
 import type { Progress } from "../../checker/state-space/limits.ts";
@@ -65,7 +66,7 @@ export class OneTerm {
   readonly #setting: Setting;
   readonly #learner: Learner;
   readonly #graphs: Task<Built>;
-  readonly #claims = new Map<Claim, Task<void>>();
+  readonly #claims = new Map<Claim, Task<boolean>>();
   readonly #counts = { states: 0, transitions: 0, calls: 0 };
 
   constructor(copy: TrackedCopy, guess: Guess, setting: Setting) {
@@ -87,8 +88,8 @@ export class OneTerm {
         witnesses ? witnesses === findWitnesses(other) : isSameClaim(other, claim);
       const known = [...this.#claims.keys()].find(isAlike) ?? claim;
       if (!this.#claims.has(known)) this.#claims.set(claim, new Task(this.#examine(claim, built)));
-      yield* this.#claims.get(known)!.finish(mostWork - this.#graphs.work, report);
-      return { ...this.#counts, fields: this.#learner.fields };
+      const needsNoDisk = yield* this.#claims.get(known)!.finish(mostWork - this.#graphs.work, report);
+      return { ...this.#counts, fields: this.#learner.fields, needsNoDisk };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       // A sample may be no real input, so an exception of the protocol is no finding.
@@ -98,11 +99,17 @@ export class OneTerm {
     }
   }
 
-  *#examine(claim: Claim, { functions, cases }: Built): Generator<number, void> {
+  /** Returns whether the yes also covers lost disks and writes. Yields its work so far. */
+  *#examine(claim: Claim, { functions, cases }: Built): Generator<number, boolean> {
     const witnesses = findWitnesses(claim);
-    if (witnesses !== undefined) return yield* ruleOutRivals(cases, witnesses);
+    if (witnesses !== undefined) {
+      yield* ruleOutRivals(cases, witnesses);
+      return false;
+    }
     yield* new LocalClaim(claim, this.#copy, functions.shapes).decide(cases);
+    const needsNoDisk = findLemma(claim)?.needsNoDisk === true && cases.every((graphs) => graphs.hasEarlierDisks());
     functions.confirm();
+    return needsNoDisk;
   }
 
   /** Begins again until the tracker learns nothing new. Yields its work so far. */

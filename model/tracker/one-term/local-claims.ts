@@ -1,5 +1,5 @@
 /**
- * Decides a claim about the states or the steps of one process, such as "epochs never go back".
+ * Decides a claim about the states or the steps of one process, such as "epochs never go back", or the lemma of a claim.
  *
  * Two terms below T can lie in any order, so a node alone often seems to break a claim that compares them. But T is
  * arbitrary. If a real situation breaks the claim, each of its terms can be taken for T, and then the graphs have a situation
@@ -10,6 +10,7 @@
  * **Example.** A claim says `votedIn <= term`. Where `term` is T, `votedIn` is never above it. So `term` is not blamed.
  */
 import type { Claim } from "../../../spec/claim.ts";
+import { findLemma } from "../../../spec/lemmas.ts";
 import { readsThis } from "../../checker/semantics/same-claim.ts";
 import type { TrackedCopy } from "../copy/tracked-copy.ts";
 import { giveUp } from "../learner.ts";
@@ -24,6 +25,7 @@ import type { Zone } from "./zone.ts";
 
 /** Whether a claim may be about one process. For a claim about steps, only its calls show that. */
 export function mayBeLocal(claim: Claim): boolean {
+  if (findLemma(claim) !== undefined) return true;
   const isOfSteps = (claim.kind === "monotone" || claim.kind === "everyStep") && claim.history === undefined;
   return !readsThis(claim.holds) && (isOfSteps || isAboutEachProcess(claim));
 }
@@ -36,12 +38,15 @@ interface Seen {
   readonly zone: Zone;
   readonly status: Status;
   readonly parts: readonly Symbolic[];
+  /** For a lemma: the event and the effects of the step that has led to it. */
+  readonly step?: readonly Symbolic[];
 }
 
 export class LocalClaim {
   readonly #claim: Claim;
   readonly #copy: TrackedCopy;
   readonly #shapes: Shapes;
+  readonly #hasLemma: boolean;
   /** By process, and by the statuses of the views. */
   readonly #predicates = new Map<Process, Map<string, Callee>>();
   /** By process, and by the shapes of a situation: the indices of its blamed terms. */
@@ -52,6 +57,7 @@ export class LocalClaim {
     this.#claim = claim;
     this.#copy = copy;
     this.#shapes = shapes;
+    this.#hasLemma = findLemma(claim) !== undefined;
   }
 
   /**
@@ -77,7 +83,7 @@ export class LocalClaim {
   }
 
   get #isOfSteps(): boolean {
-    return this.#claim.kind === "monotone" || this.#claim.kind === "everyStep";
+    return this.#hasLemma || this.#claim.kind === "monotone" || this.#claim.kind === "everyStep";
   }
 
   /** The value of a node, alone and with each event. For a claim about steps, the value alone stands for a crash. */
@@ -102,7 +108,7 @@ export class LocalClaim {
 
   #isKept(process: Process, status: Status, { zone, answer: [value, event] }: Outcome): boolean {
     const holds = (views: readonly Seen[]): boolean => {
-      const parts = views.flatMap((view) => view.parts);
+      const parts = [...views.flatMap((view) => view.parts), ...(views.at(-1)!.step ?? [])];
       const outcomes = this.#follow(this.#findPredicate(process, views), parts, views.at(-1)!.zone);
       return outcomes.every(({ answer }) => answer[0]!.shape.data === true);
     };
@@ -121,10 +127,14 @@ export class LocalClaim {
         this.#listViews(process, "down", saved.answer[0]!, saved.zone),
       );
     if (event === undefined) return crash({ zone, answer: [state] });
-    return this.#follow(process.step, [state, event], zone).flatMap((next) => [
-      ...this.#listViews(process, "up", next.answer[0]!, next.zone),
-      ...crash(next),
-    ]);
+    return this.#follow(process.step, [state, event], zone).flatMap((next) => {
+      const [after, ...effects] = next.answer;
+      const step = this.#hasLemma && { step: [event, ...effects] };
+      return [
+        ...this.#listViews(process, "up", after!, next.zone).map((view) => ({ ...view, ...step })),
+        ...crash(next),
+      ];
+    });
   }
 
   #listViews(process: Process, status: Status, value: Symbolic, whole: Zone): readonly Seen[] {

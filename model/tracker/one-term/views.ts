@@ -1,5 +1,6 @@
 /** What a claim about one process sees, and its predicate as a callee. */
 import type { Claim } from "../../../spec/claim.ts";
+import { findLemma, type Lemma } from "../../../spec/lemmas.ts";
 import { said } from "../../checker/util/errors.ts";
 import type { Call } from "../calls.ts";
 import type { TrackedCopy } from "../copy/tracked-copy.ts";
@@ -21,11 +22,11 @@ const partsOfViews = {
 export type Status = "up" | "waiting" | "down" | "gone";
 
 /** Brings a part of a view into the realm of a call. */
-type Enter = (value: unknown, part: "cluster" | "state" | "leadership" | "durable") => unknown;
+type Enter = (value: unknown, part: "cluster" | "state" | "leadership" | "durable" | "event" | "effect") => unknown;
 
 /**
  * The predicate for one view, or for the two views of a step. It gets the parts of all, in their order, and answers whether
- * the claim is kept.
+ * the claim is kept. A lemma also gets the event and the effects of a step.
  */
 export function describePredicate(
   claim: Claim,
@@ -33,10 +34,12 @@ export function describePredicate(
   { cluster }: Process,
   { copy, shapes }: { readonly copy: TrackedCopy; readonly shapes: Shapes },
 ): Callee {
+  const lemma = findLemma(claim);
   const listArguments = (
     given: readonly unknown[],
     enter: Enter,
     makeList = (all: readonly unknown[]): unknown => all,
+    makeEffects = (all: readonly unknown[]): unknown => all,
   ) => {
     const common = { process: cluster.self, cluster: enter(cluster, "cluster") };
     const left = [...given];
@@ -47,13 +50,13 @@ export function describePredicate(
       return Object.defineProperty(view, "inbox", { get: () => refuse("inbox"), enumerable: true });
     });
     if (views.length === 1) return [{ processes: makeList(views) }];
-    return [...views, unseen, unseen];
+    if (lemma === undefined) return [...views, unseen, unseen];
+    const [event, ...effects] = left.map((part, i) => enter(part, i === 0 ? "event" : "effect"));
+    return [...views, { event: event ?? null, effects: makeEffects(effects) }];
   };
   const call: Callee["call"] = (given) => {
-    const answer = askReally(
-      claim,
-      listArguments(given, (value) => value),
-    );
+    const real = listArguments(given, (value) => value);
+    const answer = askReally(lemma ?? claim, real);
     const tracked: Call = {
       kind: "claim",
       name: "a claim",
@@ -61,10 +64,8 @@ export function describePredicate(
       repeat({ decode, findTwin }, border) {
         const enter: Enter = (value, part) =>
           part === "state" ? decode(border.enter(value, roots.state)) : border.enter(value, roots[part]);
-        return border.leave(
-          findTwin(claim.holds)!(...listArguments(given, enter, (views) => watchList(views, copy))),
-          elsewhere,
-        );
+        const entered = listArguments(given, enter, (views) => watchList(views, copy), border.makeList);
+        return border.leave(findTwin((lemma ?? claim).holds)!(...entered), elsewhere);
       },
     };
     const uses = copy.check(tracked, shapes.epochs);
@@ -102,7 +103,7 @@ function refuse(part: unknown): never {
 /** Stands for the world and for the step. Even which fields these have depends on the scenario. */
 const unseen: object = new Proxy({}, new Proxy({}, { get: () => (_: object, part: unknown) => refuse(part) }));
 
-function askReally(claim: Claim, given: readonly unknown[]): boolean {
+function askReally(claim: Claim | Lemma, given: readonly unknown[]): boolean {
   let answer: unknown;
   try {
     answer = Reflect.apply(claim.holds, claim, given);

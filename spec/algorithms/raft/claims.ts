@@ -10,9 +10,11 @@ import {
   lostMessage,
   reorderedMessages,
 } from "../../crisis.ts";
+import { followsFrom } from "../../lemmas.ts";
 import { isQuorum } from "../../quorum.ts";
 import type { Configuration, ProcessId } from "../../vocabulary.ts";
 import { leads, type View } from "../../world.ts";
+import { logsAreCompared, votesAreCounted } from "./lemmas.ts";
 import { emptyLog, isUpToDate, type Raft } from "./vocabulary.ts";
 import { oneVotePerTerm, type Vote, votes } from "./votes.ts";
 
@@ -49,6 +51,7 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
     saturation: 2,
   },
 );
+followsFrom(votesAreCounted, leadersWereElected);
 
 /**
  * Claims the election restriction: a new leader's log is at least as up to date as those of a
@@ -57,6 +60,9 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
  * @remarks
  * The claim uses the logs that the voters had when they voted. When the last vote arrives, a voter
  * may already be in a later term, with entries that the new leader of the old term does not have.
+ *
+ * It needs disks that keep their writes. A candidate that has lost its log can stand in the same term again, and win
+ * with a late vote for the log that it had.
  */
 export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote[]>(
   "leaders are up to date",
@@ -70,7 +76,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     words: "The log of a new leader is at least as up to date as the logs of a majority were when they voted for it.",
     formula:
       "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ |{q: voted(q, term′(p), p) ∧ log(q) when it voted ≤ log′(p)}| > n / 2",
-    under: everythingBut(),
+    under: everythingBut("amnesia", "lost write"),
     history: votes,
     witness: somebodyLeads,
     needs: {
@@ -84,6 +90,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     saturation: 2,
   },
 );
+followsFrom(logsAreCompared, leadersAreUpToDate);
 
 /**
  * Claims that at most one process leads, if heartbeats arrive before election timers fire and

@@ -1,8 +1,11 @@
 /** The history of votes in Raft, and the claim that no process votes twice in a term. */
 import { always, type StateClaim, sometimes } from "../../claim.ts";
+import { markAsCopy } from "../../copies.ts";
 import { everythingBut } from "../../crisis.ts";
 import type { History } from "../../history.ts";
+import { followsFrom } from "../../lemmas.ts";
 import type { ProcessId } from "../../vocabulary.ts";
+import { votesStay } from "./lemmas.ts";
 import { isUpToDate, type LogPosition, type Raft } from "./vocabulary.ts";
 
 /** A vote. */
@@ -33,6 +36,7 @@ export const votes: History<Raft, readonly Vote[]> = {
     given.map((vote) => ({ ...vote, voter: rename(vote.voter), candidate: rename(vote.candidate) })).sort(inOrder),
   shift: (given, shift) => given.map((vote) => ({ ...vote, term: shift(vote.term) })).filter(({ term }) => term >= 0),
 };
+markAsCopy(votes, "votes of Raft");
 
 function inOrder(a: Vote, b: Vote): number {
   return a.term - b.term || a.voter - b.voter || a.candidate - b.candidate;
@@ -65,3 +69,4 @@ export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
     saturation: 2,
   },
 );
+followsFrom(votesStay, oneVotePerTerm);
