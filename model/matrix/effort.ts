@@ -25,7 +25,7 @@ export function chooseOptions(
 const mostSeconds = 120;
 
 /** A signal that is also set after this many seconds, counted from the first time that it is read. */
-export function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
+function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
   let end = 0;
   return {
     get aborted() {

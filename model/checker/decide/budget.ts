@@ -9,13 +9,25 @@ import { type Limits, usualMostStates } from "../state-space/limits.ts";
 
 /**
  * - `check`: a single question. `maxStates` limits every search
+ * - `promise`: one of the questions of a plain `check`, which must end soon even if it stays open. `maxStates` as above
+ * - `mixed`, `further mixed` and `long mixed`: only a hunt under the `mixtures`, and a short search for a shorter run
  * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
  * - `glance`: the same, but no search goes beyond it
  * - `early`: only the hunt and a few seconds breadth first, to report a common bug before a table is begun
  * - `hunt`: only the first levels and the hunt, for a question that searches hardly ever answer
  * - `page`: only the fitted search of a built-in algorithm, and the tests of its bounds
  */
-export type Effort = "check" | "cell" | "glance" | "early" | "hunt" | "page";
+export type Effort =
+  | "check"
+  | "promise"
+  | "mixed"
+  | "further mixed"
+  | "long mixed"
+  | "cell"
+  | "glance"
+  | "early"
+  | "hunt"
+  | "page";
 
 export interface Budget {
   /** The states of the first search, and of one in a scenario that no verdict needs. */
@@ -68,6 +80,27 @@ const ofCheck: Budget = {
   longMoves: 1_000_000,
 };
 
+const ofPromise: Budget = {
+  first: 3_000,
+  plain: 300_000,
+  further: 100_000,
+  brief: 50_000,
+  workDespiteGrowth: 400,
+  whole: 3_000_000,
+  graph: 1_500_000,
+  oneTerm: 10_000,
+  inSets: mostStatesInSets,
+  work: 0,
+  patience: 1_500,
+  moves: 2_000,
+  longMoves: 30_000,
+};
+
+const ofMixtures: Budget = { ...ofPromise, moves: 120_000, longMoves: 900_000 };
+
+/** With five processes, a miscounted vote shows once in about 25,000 moves. */
+const ofFurtherMixtures: Budget = { ...ofMixtures, longMoves: 160_000 };
+
 /** How many times the usual work of a cell is wanted. Below 1, no search goes beyond the limit on states. */
 export function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
   return maxStates / usualStatesOfACell;
@@ -76,6 +109,9 @@ export function measureEffort({ maxStates = usualStatesOfACell }: Limits): numbe
 /** The shares of all steps. */
 export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
   if (effort === "check") return maxStates === undefined ? ofCheck : limitCheck(maxStates);
+  if (effort === "promise") return maxStates === undefined ? ofPromise : limitPromise(maxStates);
+  if (effort === "mixed" || effort === "long mixed") return limitMixtures(ofMixtures, maxStates);
+  if (effort === "further mixed") return limitMixtures(ofFurtherMixtures, maxStates);
   const states = maxStates ?? usualStatesOfACell;
   const times = states / usualStatesOfACell;
   const glance: Budget = {
@@ -100,6 +136,24 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
   const work = 10_000 * times;
   const whole = Math.min(usualMostStates, 100 * states);
   return { ...glance, whole, graph: 20 * states, inSets: mostStatesInSets, work, patience: work };
+}
+
+/** The searches get the caller's limit. The hunts under several faults have had their turn already. */
+function limitPromise(states: number): Budget {
+  const limited = limitCheck(states);
+  return { ...limited, first: Math.min(ofPromise.first, states), moves: Math.min(ofPromise.moves, limited.moves) };
+}
+
+/** Only a low limit on states shortens these hunts. */
+function limitMixtures(usual: Budget, states: number = Number.POSITIVE_INFINITY): Budget {
+  const { first, further, moves, longMoves } = usual;
+  return {
+    ...usual,
+    first: Math.min(first, states),
+    further: Math.min(further, states),
+    moves: Math.min(moves, movesForAState * states),
+    longMoves: Math.min(longMoves, movesForAState * states),
+  };
 }
 
 /** The caller's limit ends a search, so work hardly does. */

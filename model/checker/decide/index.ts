@@ -15,16 +15,17 @@ export {
   isOpenClaim,
   isRefutable,
   type LongRun,
+  leaveUndecided,
   replaceResults,
 } from "./decision.ts";
 export { EpochGraphs } from "./epoch-graphs.ts";
-export { addEvidence, asDecided, type ClaimResult, isElsewhere, isRefuted } from "./evidence.ts";
+export { addEvidence, asDecided, type ClaimResult, emptySearch, isElsewhere, isRefuted } from "./evidence.ts";
 export { createFacts, type Facts, isPartOf } from "./facts.ts";
 export { raiseBounds } from "./failover.ts";
 export { isCounted, isFinished, isUntested, judge, listReasonsOfRow, type Reason, testsPromise } from "./judge.ts";
 export { mayTimeOut } from "./notes.ts";
 export { type OpenFault, openFault, type TickBudget, tickBudgets } from "./open-fault.ts";
-export type { DecideOptions, Fitted, HeldWithin } from "./options.ts";
+export type { DecideOptions, Fitted, HeldWithin, Mixture } from "./options.ts";
 export { hasRequests, mostRequests } from "./questions.ts";
 export { lengthenFault } from "./replacement.ts";
 export { isRefusal } from "./search.ts";

@@ -43,6 +43,12 @@ export interface DecideOptions extends ExploreOptions {
    */
   readonly fault?: OpenFault | undefined;
   /**
+   * Further scenarios for the hunt. Its first counterexample then ends the decision.
+   *
+   * @internal
+   */
+  readonly mixtures?: readonly Mixture[] | undefined;
+  /**
    * Whether the claims are those of recovery. They are one question, which a single violation answers.
    *
    * @internal
@@ -118,6 +124,14 @@ export interface Fitted {
     | undefined;
 }
 
+/** A scenario with too many faults for a search, and the names of the claims that are promised there. */
+export interface Mixture {
+  readonly scenario: Scenario;
+  readonly claims: readonly string[];
+  /** Whether it has more processes than the model may be written for. */
+  readonly isOptional: boolean;
+}
+
 /** The names of some claims, and the bounds of the checker's choice within which they have held. */
 export interface HeldWithin {
   readonly claims: readonly string[];
@@ -134,6 +148,7 @@ export const decideKeys: readonly (keyof DecideOptions)[] = [
   "findsDeadEnd",
   "recorded",
   "fault",
+  "mixtures",
   "isRecovery",
   "reportsLongRun",
   "worst",

@@ -21,7 +21,14 @@ import { testDefaultBounds } from "./steps/default-bounds.ts";
 import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
 import { searchFewMessages } from "./steps/few-messages.ts";
 import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts";
-import { huntBeyondBounds, huntBriefly, huntLonger, huntWitnesses } from "./steps/hunt.ts";
+import {
+  huntBeyondBounds,
+  huntBriefly,
+  huntLonger,
+  huntMixtures,
+  huntMixturesLonger,
+  huntWitnesses,
+} from "./steps/hunt.ts";
 import { searchLoopsWithinBounds } from "./steps/loops-in-bounds.ts";
 import { searchAgain, searchAlone } from "./steps/named.ts";
 import { watchOneTerm, watchOneTermFirst, watchOneTermUnlessDeclared } from "./steps/one-term.ts";
@@ -78,8 +85,29 @@ const planOfOneSearch: Plan = [
   [glance, "all"],
 ];
 
+/** A promise has no use for bounds of the checker's choice, which give no pass, or for answers that no pass needs. */
+const beyondPromises: readonly Step[] = [
+  searchRisingBounds,
+  searchFar,
+  searchLoopsWithinBounds,
+  extendAllTerms,
+  glance,
+];
+
+const planOfLongHunt: Plan = [
+  [searchFirstLevels, "once"],
+  [huntMixturesLonger, "once"],
+];
+
 /** The plans of the lowest efforts are parts of the usual one. */
 const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
+  promise: usualPlan.filter(([step]) => !beyondPromises.includes(step)),
+  mixed: [
+    [searchFirstLevels, "once"],
+    [huntMixtures, "once"],
+  ],
+  "further mixed": planOfLongHunt,
+  "long mixed": planOfLongHunt,
   early: [
     [searchFirstLevels, "once"],
     [huntBriefly, "once"],

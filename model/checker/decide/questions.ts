@@ -16,13 +16,15 @@ import type { DecideOptions } from "./options.ts";
 
 /** A scenario in which the claims are asked. */
 export interface Rung {
-  readonly change: "none" | "requests" | "longer fault" | "more processes";
+  readonly change: "none" | "requests" | "longer fault" | "more faults" | "more processes";
   readonly scenario: Scenario;
   readonly isRequired: boolean;
   /** The rung with one request fewer. A claim is searched here only once that has an answer. */
   readonly milder?: Rung;
   /** Set if it is only for the claims that are made without requests. Another rung adds one for the others. */
   readonly isWithoutRequests?: true;
+  /** Set if it is only for the claims with these names. */
+  readonly claims?: readonly string[];
 }
 
 /** The most requests in one run. */
@@ -47,7 +49,8 @@ export function hasRequests(
 }
 
 /** Whether a claim is a question on a rung. */
-export function isAsked({ withoutRequests = false }: Claim, rung: Rung, given: Rung): boolean {
+export function isAsked({ name, withoutRequests = false }: Claim, rung: Rung, given: Rung): boolean {
+  if (rung.claims !== undefined) return rung.claims.includes(name);
   if (rung.isWithoutRequests === true) return withoutRequests;
   return !withoutRequests || rung.scenario.requests === given.scenario.requests;
 }
@@ -84,5 +87,8 @@ export function listRungs(model: Model, scenario: Scenario, options: DecideOptio
     ...asked,
     ...long.flatMap((ticks) => add("longer fault", { [budget]: ticks })),
     ...sizes.flatMap((nodes) => add("more processes", { nodes })),
+    ...(options.mixtures ?? []).map(({ isOptional, ...mixture }): Rung => {
+      return { ...mixture, change: isOptional ? "more processes" : "more faults", isRequired: false };
+    }),
   ];
 }

@@ -14,7 +14,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { findEnd } from "../simulate/simulation.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { withRoot } from "../state-space/state-space.ts";
+import { isAftermath, withAftermath, withRoot } from "../state-space/state-space.ts";
 import { type Schedule, scheduleOf } from "../trace/schedule.ts";
 import { InputError } from "../util/errors.ts";
 
@@ -80,6 +80,8 @@ export interface Loop {
  * Searches all that can follow a suspicious run. Yields progress.
  *
  * @param calm - the scenario with only the faults of the run, so that no other follows
+ * @param triesOrders - whether to begin with the runs in which the processes take their steps in a fixed order. There are
+ * far fewer of these, and a livelock seldom needs another
  * @returns a counterexample that begins with the run; `"none"` if there is none, and `"unknown"` if that is not known
  */
 export function* confirmLoop(
@@ -87,6 +89,7 @@ export function* confirmLoop(
   claim: LivenessClaim,
   calm: Scenario,
   options: Pick<ExploreOptions, "signal" | "memory">,
+  triesOrders = false,
 ): Generator<Progress, Loop | "none" | "unknown"> {
   const model = withClaim(candidate.model, claim);
   // A further fault or request may be the way back.
@@ -96,25 +99,29 @@ export function* confirmLoop(
   const prefix = (calmPrefix ?? replay(model, scenario, candidate.schedule))?.trace;
   if (prefix === undefined) return "none";
   const given = { ...options, parameters: prefix.parameters };
-  const search = (one: Model, ways: readonly ExploreOptions[]): Generator<Progress, Loop | "none" | "unknown"> =>
-    searchFromEnd(
-      { ...candidate, model: one },
-      claim,
-      { scenario, prefix },
-      ways.map((way) => ({ ...given, ...way })),
-    );
-  const listShortcuts = (one: Model): readonly ExploreOptions[] =>
-    (["relative epochs", "merged gaps"] as const).flatMap(
-      (way) => allowShortcut(way, one, scenario, [claim])?.options ?? [],
-    );
-  const found = yield* search(model, [...listShortcuts(model), {}]);
+  const root: Parameters<typeof withRoot>[1] = (space) => findEnd(space, prefix);
+  const positions = Array.from({ length: scenario.nodes }, (_, position) => position);
+  const mayOrder = triesOrders && calmPrefix !== null && scenario.timing === "timely";
+  const orders = mayOrder ? [positions, positions.toReversed()] : [];
+  function* search(one: Model, isDeclared: boolean): Generator<Progress, Loop | "none" | "unknown"> {
+    for (const rooted of [...orders.map((order) => withAftermath(one, root, order)), withRoot(one, root)]) {
+      const shortcuts = (["relative epochs", "merged gaps"] as const).flatMap(
+        (way) => allowShortcut(way, rooted, scenario, [claim])?.options ?? [],
+      );
+      // The tracker follows the claim, so that needs no mark.
+      const ways = isDeclared ? [...shortcuts, {}] : shortcuts.map((way) => ({ ...way, needsMark: false }));
+      const all = ways.map((way) => ({ ...given, ...way }));
+      const found = yield* searchFromEnd({ ...candidate, model: one }, claim, { scenario, rooted }, all);
+      if (typeof found !== "string" || !isAftermath(rooted)) return found;
+    }
+    return "unknown";
+  }
+  const found = yield* search(model, true);
   if (found !== "unknown" || !isTracked(model) || options.signal?.aborted === true) return found;
   const configurations = configurationsOf(model, scenario.nodes, prefix.parameters);
   const setting = { model, scenario, parameters: prefix.parameters, configurations };
-  // The tracker follows the claim, so that needs no mark.
-  const unmarked = (way: ExploreOptions): ExploreOptions => ({ ...way, needsMark: false });
   try {
-    return (yield* withTrackedEpochs(setting, (one) => search(one, listShortcuts(one).map(unmarked)))) ?? "unknown";
+    return (yield* withTrackedEpochs(setting, (one) => search(one, false))) ?? "unknown";
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return "unknown";
@@ -125,10 +132,9 @@ export function* confirmLoop(
 function* searchFromEnd(
   candidate: Candidate,
   claim: LivenessClaim,
-  { scenario, prefix }: { readonly scenario: Scenario; readonly prefix: Trace },
+  { scenario, rooted }: { readonly scenario: Scenario; readonly rooted: Model },
   ways: readonly ExploreOptions[],
 ): Generator<Progress, Loop | "none" | "unknown"> {
-  const rooted = withRoot(candidate.model, (space) => findEnd(space, prefix));
   for (const way of ways) {
     try {
       const [found] = (yield* exploring(rooted, scenario, { ...limits, ...way })).verdicts;

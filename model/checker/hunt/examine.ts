@@ -119,7 +119,7 @@ export function* pursue(question: Hunt, walk: Walk, claim: LivenessClaim): Gener
   const { candidate } = found;
   const { scenario } = candidate;
   const limits = { ...(signal && { signal }), ...(memory && { memory }) };
-  const loop = yield* confirmLoop(candidate, claim, fitToRun(written.run), limits);
+  const loop = yield* confirmLoop(candidate, claim, fitToRun(written.run), limits, question.triesOrders);
   if (typeof loop !== "string") return { kind: "catch", claim, scenario, ...loop };
   // A way back may exist although a run has not taken it.
   if (loop === "none" || claim.kind === "recoverable" || isAborted(question)) return null;

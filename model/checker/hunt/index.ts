@@ -89,8 +89,8 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
   return found;
 }
 
-function isFinal({ worst }: Hunt, prey: Prey | undefined): boolean {
-  return prey?.kind === "exception" || (prey?.kind === "catch" && prey.claim.name === worst);
+function isFinal({ worst, endsAtCatch = false }: Hunt, prey: Prey | undefined): boolean {
+  return prey?.kind === "exception" || (prey?.kind === "catch" && (endsAtCatch || prey.claim.name === worst));
 }
 
 function openField({ model, parameters }: Hunt, { scenario, claims, isOptional = false }: Ground): readonly Field[] {
@@ -124,6 +124,7 @@ function* examine(question: Hunt, field: Field, walk: Walk, found: Prey[]): Gene
     if (prey === null) dismiss(claim);
     else found.push(prey);
   }
+  if (question.endsAtCatch === true && isFinal(question, found.at(-1))) return;
   const isWorst = ({ name }: Claim): number => Number(name === question.worst);
   for (const claim of missed.toSorted((one, other) => isWorst(other) - isWorst(one))) {
     const prey = yield* pursue(question, walk, claim);

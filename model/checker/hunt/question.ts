@@ -28,6 +28,10 @@ export interface Hunt extends Pick<Limits, "signal" | "memory"> {
   readonly seed: number;
   /** The name of a claim whose counterexample makes all others needless. */
   readonly worst?: string | undefined;
+  /** Whether that is true of every claim; `false` by default. */
+  readonly endsAtCatch?: boolean;
+  /** Whether a suspect is first confirmed with one order of the processes; `false` by default. */
+  readonly triesOrders?: boolean;
 }
 
 /** A run, in a scenario that has it. */

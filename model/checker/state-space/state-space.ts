@@ -71,6 +71,27 @@ export function withRoot<V extends Vocabulary>(model: Model<V>, root: Root<V>): 
   return Object.create(model, { [rootKey]: { value: root }, symmetry: { value: undefined } }) as Model<V>;
 }
 
+const aftermathKey = Symbol("aftermath");
+
+/**
+ * The same for a state in which all faults are spent, if one fair run from there is enough. It keeps only the runs in
+ * which the processes take their steps in one order. So a search can refute a claim, and never confirm one.
+ *
+ * @param order - the positions of all processes. Of those that can take a step, only the first does
+ */
+export function withAftermath<V extends Vocabulary>(
+  model: Model<V>,
+  root: Root<V>,
+  order: readonly number[],
+): Model<V> {
+  return Object.create(withRoot(model, root), { [aftermathKey]: { value: order } }) as Model<V>;
+}
+
+/** Whether a model is from {@link withAftermath}. */
+export function isAftermath(model: object): boolean {
+  return aftermathKey in model;
+}
+
 /** Gets each new state space, and the predicates that it evaluates. */
 type SpaceWatcher<V extends Vocabulary> = (space: StateSpace<V>, predicates: readonly Claim<V>[]) => void;
 
@@ -113,6 +134,9 @@ export class StateSpace<V extends Vocabulary> {
   root: Int32Array | null = null;
   /** Whether there is a bound on all processes together. */
   readonly isBoundedTogether: boolean;
+
+  /** See {@link withAftermath}. */
+  readonly #order: readonly number[] | undefined;
 
   /** The bound on the number of messages in flight, all together. */
   readonly #mostInFlight: number;
@@ -179,6 +203,8 @@ export class StateSpace<V extends Vocabulary> {
     this.isBoundedTogether = Math.min(this.#mostInFlight, this.#mostSpread) !== Number.POSITIVE_INFINITY;
     (Reflect.get(model, watcherKey) as SpaceWatcher<V> | undefined)?.(this, claims);
     this.root = (model as Rooted<V>)[rootKey]?.(this) ?? null;
+    // The way to the root may have any order.
+    this.#order = Reflect.get(model, aftermathKey) as readonly number[] | undefined;
   }
 
   /** All numbered values of which states consist; those that consist of others come after them. */
@@ -252,6 +278,7 @@ export class StateSpace<V extends Vocabulary> {
    */
   expand(vector: Int32Array, environment: number, visitor: SuccessorVisitor): boolean {
     const cut = this.environments.cutIn[environment]!;
+    if (this.#order !== undefined && this.#expandFirst(vector, environment, visitor)) return true;
     let any = false;
     for (let i = 0; i < this.size; i++) {
       any = this.#run(transitionKinds.free, i, vector, vector, environment, cut, visitor) || any;
@@ -264,6 +291,12 @@ export class StateSpace<V extends Vocabulary> {
       for (let i = 0; i < this.size; i++) any = this.#run(kind, i, vector, others, after, cut, visitor) || any;
     }
     return this.#expandGlobal(vector, environment, visitor) || any;
+  }
+
+  /** The same for the first process in the order that can take a step. */
+  #expandFirst(vector: Int32Array, environment: number, visitor: SuccessorVisitor): boolean {
+    const cut = this.environments.cutIn[environment]!;
+    return this.#order!.some((i) => this.#run(transitionKinds.free, i, vector, vector, environment, cut, visitor));
   }
 
   /** The same for the transitions of the whole cluster. */

@@ -31,6 +31,26 @@ export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
   yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
 }
 
+/** The runs under several faults at once. Those that are easier to read come first, since the first catch is reported. */
+export function* huntMixtures(inquiry: Inquiry): Generator<Progress, void> {
+  const rate = ({ change, scenario }: Rung): number =>
+    change === "more processes" ? 2 : Number(scenario.network !== "fifo");
+  const tiers = [0, 1, 2]
+    .map((tier) => listMixtures(inquiry).filter((rung) => rate(rung) === tier))
+    .filter(({ length }) => length > 0);
+  for (const tier of tiers)
+    yield* takeRuns(inquiry, listGrounds(inquiry, tier), inquiry.budget.moves / tiers.length, 1);
+}
+
+/** Many more such runs. The mixtures take turns, since a rare bug mostly shows in only one. */
+export function* huntMixturesLonger(inquiry: Inquiry): Generator<Progress, void> {
+  yield* takeRuns(inquiry, listGrounds(inquiry, listMixtures(inquiry)), inquiry.budget.longMoves, 2);
+}
+
+function listMixtures({ rungs }: Inquiry): readonly Rung[] {
+  return rungs.filter(({ claims }) => claims !== undefined);
+}
+
 /** If only witnesses are open, a few runs reach them far sooner than a search breadth first. */
 export function* huntWitnesses(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
   const isWitness = ({ name }: Claim): boolean => inquiry.claims.some(({ witness }) => witness?.name === name);
@@ -92,7 +112,9 @@ function* takeRuns(
   const cost = program === undefined ? 1 : program.setsState ? costOfAProgram.usual : costOfAProgram.withoutStates;
   const { signal, memory, worst } = options;
   const limits = { moves: Math.ceil(most / cost), ...(signal && { signal }), ...(memory && { memory }) };
-  const found = yield* hunt({ model, parameters, grounds, least: inquiry.reach(given), seed, worst, ...limits });
+  const isOfPromises = options.mixtures !== undefined || options.effort === "promise";
+  const ending = { worst, endsAtCatch: options.mixtures !== undefined, triesOrders: isOfPromises };
+  const found = yield* hunt({ model, parameters, grounds, least: inquiry.reach(given), seed, ...ending, ...limits });
   for (const prey of found) findings.add({ rung: given, search: describePrey(inquiry, prey), scope: "narrow" });
   const caught = found.flatMap((prey) => (prey.kind === "catch" && prey.claim.kind !== "sometimes" ? [prey] : []));
   yield* shorten(inquiry, caught);

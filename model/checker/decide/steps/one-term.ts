@@ -1,5 +1,6 @@
 /** The step that asks the search for one term. Its yes answers a claim on every rung with as many processes. */
 import type { Claim } from "../../../../spec/claim.ts";
+import { findLemma } from "../../../../spec/lemmas.ts";
 import { identifyClaim } from "../../../../spec/titles.ts";
 import { findOneTerm, keepsDisks, type OneTermYes, suitsAllEpochs } from "../../all-epochs/index.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
@@ -38,9 +39,13 @@ export function* watchOneTerm(inquiry: Inquiry): Generator<Progress, void> {
   for (const [{ name }, obstacle] of obstacles) inquiry.refusals.withoutTiming.set(name, obstacle);
 }
 
-/** The share before the graph for all terms. With timing, that is another way to a yes, unless a page shows that this one ends. */
+/**
+ * The share before the graph for all terms. With timing, that is another way to a yes. But a page may show that this search
+ * ends, and its yes spares a promise most further questions.
+ */
 function chooseWork({ given, budget, options }: Inquiry): number {
-  return given.scenario.timing === "timely" && options.fitted === undefined ? budget.oneTerm / 5 : budget.oneTerm;
+  const isWorthAll = given.scenario.timing !== "timely" || options.fitted !== undefined || options.effort === "promise";
+  return isWorthAll ? budget.oneTerm : budget.oneTerm / 5;
 }
 
 /** Adds the yeses to the findings, and returns why other claims have none. */
@@ -51,18 +56,20 @@ function* watch(inquiry: Inquiry, mostWork: number): Generator<Progress, Readonl
   const scenario = inquiry.reach(given);
   // The bounds of a user ask for a search within them.
   const isBounded = Object.keys(scenario.bounds).length > 0;
-  if (search === undefined || hasRoot(model) || isBounded || !keepsDisks(scenario)) return obstacles;
+  if (search === undefined || hasRoot(model) || isBounded) return obstacles;
   const configurations = configurationsOf(model, scenario.nodes, parameters);
   const rungs = inquiry.rungs.filter((rung) => rung.scenario.nodes === scenario.nodes);
   const open = new Set(rungs.flatMap((rung) => (rung.isRequired ? inquiry.listOpen(rung) : [])));
   const kept = new Map<Claim, OneTermYes>();
+  const losesDisks = !keepsDisks(scenario);
   for (const claim of open) {
+    if (losesDisks && findLemma(claim)?.needsNoDisk !== true) continue;
     const steps = search({ model, scenario, parameters, configurations }, claim, mostWork);
     let next = steps.next();
     for (; next.done !== true && !inquiry.isInterrupted; next = steps.next()) yield next.value;
     if (next.done !== true || next.value === null) continue;
     if ("obstacle" in next.value) obstacles.set(claim, next.value.obstacle);
-    else kept.set(claim, next.value);
+    else if (!losesDisks || next.value.needsNoDisk) kept.set(claim, next.value);
   }
   const [yes] = kept.values();
   if (yes === undefined) return obstacles;

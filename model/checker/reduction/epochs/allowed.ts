@@ -10,6 +10,7 @@ import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { Scenario } from "../../semantics/scenario.ts";
 import { isAboutSteps } from "../../state-space/claims.ts";
+import { isAftermath } from "../../state-space/state-space.ts";
 import { ClaimRefusal, InputError, shown } from "../../util/errors.ts";
 
 /** Relative epochs state by state; the same on diagrams, which lower them between rounds; and that with merged gaps. */
@@ -77,7 +78,7 @@ export function findObstacle<V extends Vocabulary>(
       `${name} does not declare how epochs occur in its values: it may have none, or more than their differences may matter\n  Explore it without relative epochs, or declare them: { protocol, claims, epochs }.`,
     );
   }
-  if (scenario.amnesia > 0) {
+  if (scenario.amnesia > 0 && !isAftermath(model)) {
     return new InputError(
       "epochs-amnesia",
       `${name}: a process that has lost its disk starts at the first epoch again, so not only the differences between epochs matter\n  Explore it without relative epochs, or without amnesia.`,
