@@ -56,6 +56,7 @@ const parts: readonly string[] = [
     "cli/",
     "web/",
     "museum/",
+    "promises/",
     "matrix/",
     "catalogue/",
     "prover/",

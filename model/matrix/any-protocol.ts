@@ -1,7 +1,5 @@
 /** The entries of the crisis matrix for a protocol that is not in the catalogue. */
 
-import { sometimes } from "../../spec/claim.ts";
-import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import {
@@ -14,11 +12,10 @@ import {
 } from "../catalogue/crises.ts";
 import { changed, type Entry, type MissingFault } from "../catalogue/entry.ts";
 import { findRecorded } from "../catalogue/index.ts";
-import { leadersClaims, questionsOnLeaders } from "../catalogue/leaders.ts";
+import { questionsOnLeaders } from "../catalogue/leaders.ts";
 import { findMissingFault } from "../catalogue/missing-fault.ts";
-import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
-import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
-import { withinSeconds } from "./effort.ts";
+import { assumeRestart, countAssumedRestarts, mustReturn } from "../catalogue/recoveries.ts";
+import { checkScenario, InputError, type Scenario } from "../checker/index.ts";
 
 /** A protocol, and how it is explored under each crisis. */
 export interface AnyProtocol {
@@ -132,7 +129,7 @@ function withFairnessOf(model: Model, scenario: Scenario): Model {
 }
 
 /** Why a scenario is invalid; `null` if it is valid. */
-function findProblem(model: Model, scenario: Scenario): InputError | null {
+export function findProblem(model: Model, scenario: Scenario): InputError | null {
   try {
     checkScenario(model, scenario);
     return null;
@@ -140,36 +137,6 @@ function findProblem(model: Model, scenario: Scenario): InputError | null {
     if (error instanceof InputError) return error;
     throw error;
   }
-}
-
-/**
- * Whether a protocol is meant to elect leaders, even if it never does.
- *
- * @remarks
- * Locks, commits and queues have no leader, so it makes no sense to ask whether one leads again after a fault. Such a
- * protocol has claims of its own, and its `leadership` takes no argument.
- */
-export function isElection(protocol: AnyProtocol, signal: { readonly aborted: boolean }): boolean {
-  const { claims, protocol: functions } = protocol.model;
-  const aboutLeaders = [...leadersClaims(), ...recoveryClaims(), oneLeaderPerEpoch()].map(({ name }) => name);
-  if (claims.length === 0 || claims.some(({ name }) => aboutLeaders.includes(name))) return true;
-  return functions.leadership.length > 0 || electsSomebody(protocol, signal);
-}
-
-/** Whether some process has a leader in some run without faults. */
-function electsSomebody(
-  { model, nodes, bounds, parameters, changes }: AnyProtocol,
-  signal: { readonly aborted: boolean },
-): boolean {
-  const name = "somebody is taken for the leader";
-  const seen = sometimes(name, ({ processes }) => processes.some(({ leadership: { leader } }) => leader !== null));
-  const scenario = { ...calmScenario, nodes, bounds, requests: changes?.requests ?? 0 };
-  const [verdict] = explore(changed(model, { claims: [seen] }), scenario, {
-    parameters,
-    maxStates: 50_000,
-    signal: withinSeconds(5, signal),
-  }).verdicts;
-  return verdict?.verdict === "holds";
 }
 
 /** The number of processes that a hazard needs, if more than one. */

@@ -26,7 +26,7 @@ export function listLackingRestart(model: Model, scenario: Scenario): readonly C
 /** Decides a model in a row, with what that row assumes about the store. Yields progress. */
 export function* decideWithStore(
   model: Model,
-  { crisis, scenario }: Entry,
+  { crisis, scenario }: Pick<Entry, "crisis" | "scenario">,
   options: DecideOptions,
 ): Generator<Progress, Decision> {
   // Under a leader crash, recovery spares the store. Elsewhere it does not, so a violation stays in view, in brackets.

@@ -1,0 +1,164 @@
+/**
+ * Decides all that a model promises: each claim under the faults of its premises. This is the plain `check`.
+ *
+ * 1. A hunt tries all promised faults at once, also with four and five processes: `mixtures.ts`.
+ * 2. Each claim needs a yes without faults, and under each promised fault alone: `questions.ts`. A yes of the search for
+ *    one term answers most of these at once.
+ * 3. If a claim gets no yes, a longer hunt follows. The claim can no longer pass, and each further failure would take many
+ *    seconds. So it is given up, unless that question was about a slow network, which is harder than all others.
+ * 4. Among three processes, one vote from another process is a majority, so no yes has tested how votes are counted. A
+ *    last hunt tries the claims about states and steps with five.
+ *
+ * **Invariant.** The first violation ends all searches. A claim holds only if each of its questions has said so.
+ * `summary.ts` makes one decision of the answers, so that `judge` gives the status, as it does for a single scenario.
+ *
+ * **Example.** An election with terms claims "one leader per epoch". The search for one term says yes without faults, and
+ * that spares twelve other questions. Its implied recovery takes eight: no fault, and seven faults that pass.
+ */
+import { type Claim, isLiveness } from "../../spec/claim.ts";
+import { calm } from "../../spec/crisis.ts";
+import { changed } from "../catalogue/entry.ts";
+import { keepsDisks } from "../checker/all-epochs/index.ts";
+import {
+  answering,
+  createFacts,
+  EpochGraphs,
+  type Facts,
+  lengthenFault,
+  type Mixture,
+} from "../checker/decide/index.ts";
+import { calmScenario, type DecideOptions, type Decision, judge, type Progress } from "../checker/index.ts";
+import { decideWithStore } from "../matrix/assumed-restart.ts";
+import { listMixtures, listSizes } from "./mixtures.ts";
+import { assumeReturns, listQuestions, type Question, type Setting } from "./questions.ts";
+import { type Answer, isOpenIn, type PromiseDecision, summarise } from "./summary.ts";
+
+export interface PromiseOptions
+  extends Pick<DecideOptions, "signal" | "memory" | "maxStates" | "maxCells" | "fairness" | "examples" | "lastResort"> {
+  /** Whether the bounds are the default ones of a built-in algorithm, which a search may leave. */
+  readonly testsBounds: boolean;
+  /** Gets the words for each part of the work, as it begins. */
+  readonly onStage?: (stage: string) => void;
+}
+
+/** What the questions about one model share. */
+interface Work {
+  readonly setting: Setting;
+  readonly options: DecideOptions & { readonly facts: Facts };
+  readonly onStage: (stage: string) => void;
+  readonly answers: Answer[];
+  readonly hunts: Decision[];
+}
+
+/** Decides all promises of a model. The same input gives the same result. Yields progress. */
+export function* decidingPromises(
+  setting: Setting,
+  { onStage = () => undefined, ...given }: PromiseOptions,
+): Generator<Progress, PromiseDecision> {
+  const shared = { facts: createFacts(), graphs: new EpochGraphs(), endAtViolation: true };
+  const options = { ...given, ...shared, parameters: setting.parameters };
+  const work: Work = { setting, options, onStage, answers: [], hunts: [] };
+  const { claims } = setting.model;
+  const questions = listQuestions(setting);
+  const hunted = new Set<string>();
+
+  yield* hunt(work, claims, "first");
+  for (const [index, question] of questions.entries()) {
+    if (isOver(work)) break;
+    onStage(`${index + 1}/${questions.length} ${question.crisis === calm.name ? "no faults" : question.crisis}`);
+    yield* ask(work, question);
+    const open = claims.filter((claim) => !hunted.has(claim.name) && listOpen(work, claim).length > 0);
+    // One hunt serves all claims of a kind, so that it runs at most twice.
+    const alike = claims.filter((claim) => open.some((one) => isLiveness(one) === isLiveness(claim)));
+    for (const { name } of alike) hunted.add(name);
+    const unproved = alike.filter((claim) => findYesForAll(work, claim) === undefined);
+    yield* hunt(work, unproved, "long");
+  }
+  const ofSafety = claims.filter((claim) => !isLiveness(claim));
+  yield* hunt(work, ofSafety, "large");
+  return summarise(setting, { questions, ...work, isInterrupted: options.signal?.aborted === true });
+}
+
+function isOver({ answers, hunts, options }: Work): boolean {
+  const decisions = [...hunts, ...answers.map(({ decision }) => decision)];
+  return options.signal?.aborted === true || decisions.some((one) => judge(one).outcome === "failed");
+}
+
+/** The efforts of each hunt: while a majority runs, and if all processes may crash. */
+const efforts = {
+  first: { usual: "mixed", outage: "mixed" },
+  long: { usual: "long mixed", outage: "further mixed" },
+  large: { usual: "further mixed", outage: "further mixed" },
+} as const;
+
+/** Random runs with several faults at once. Yields progress. */
+function* hunt(work: Work, some: readonly Claim[], kind: keyof typeof efforts): Generator<Progress, void> {
+  const { setting, options } = work;
+  const { model, bounds, nodes = calmScenario.nodes } = setting;
+  const refutable = some.filter(({ kind }) => kind !== "sometimes").map(dropWitness);
+  const isLargest = (one: Mixture): boolean => one.isOptional && one.scenario.nodes === listSizes(setting).at(-1);
+  for (const isOutage of [false, true]) {
+    const claims = isOutage ? refutable.filter(isLiveness).map(assumeReturns) : refutable;
+    const mixtures = listMixtures(setting, { claims, isOutage }).filter((one) => kind !== "large" || isLargest(one));
+    if (mixtures.length === 0 || isOver(work)) continue;
+    work.onStage(kind === "large" ? "more processes" : "several faults at once");
+    const asked = changed(model, {
+      claims: claims.filter(({ name }) => mixtures.some((one) => one.claims.includes(name))),
+    });
+    const effort = efforts[kind][isOutage ? "outage" : "usual"];
+    const manner = { effort, mixtures, triesRequests: false, findsDeadEnd: false, findsGrowth: false };
+    work.hunts.push(yield* answering(asked, { ...calmScenario, nodes, bounds }, { ...options, ...manner }));
+  }
+}
+
+/** Asks for those claims of a question that still need it. Yields progress. */
+function* ask(work: Work, question: Question): Generator<Progress, void> {
+  const { setting, options, answers } = work;
+  const { model, bounds } = setting;
+  const hasBounds = Object.keys(bounds).length > 0;
+  const claims = question.claims.flatMap((claim) => {
+    const yes = keepsDisks(question.scenario) ? findYesForAll(work, claim) : undefined;
+    if (yes !== undefined) answers.push({ question, claims: [claim.name], decision: yes.decision });
+    if (yes !== undefined || listOpen(work, claim).some(({ scenario }) => scenario.timing === "timely")) return [];
+    // Within bounds, a witness also shows that they leave enough room.
+    return !hasBounds && isWitnessed(work, claim) ? dropWitness(claim) : claim;
+  });
+  if (claims.length === 0) return;
+
+  const { crisis, fault } = question;
+  const lengthened = yield* lengthenFault({ model, options, facts: options.facts }, question.scenario, fault);
+  const scenario = lengthened ?? question.scenario;
+  const manner = {
+    effort: "promise",
+    fault,
+    triesRequests: setting.requests === undefined,
+    // The same notes say whether the user's bounds leave room for the fault.
+    findsDeadEnd: hasBounds,
+  } as const;
+  const asked = changed(model, { claims });
+  const decision = yield* decideWithStore(asked, { crisis, scenario }, { ...options, ...manner });
+  answers.push({ question: { ...question, scenario }, claims: claims.map(({ name }) => name), decision });
+}
+
+/** An answer of the search for one term. It covers all faults that keep the disk. */
+function findYesForAll({ answers }: Work, { name }: Claim): Answer | undefined {
+  return answers.find(({ decision }) =>
+    decision.verdicts.some(
+      (one) => one.claim === name && one.verdict === "holds" && one.evidence.isOneTerm === true && !one.notTested,
+    ),
+  );
+}
+
+function listOpen({ answers }: Work, { name }: Claim): readonly Question[] {
+  const open = answers.filter(({ claims, decision }) => claims.includes(name) && isOpenIn(decision, name));
+  return open.map(({ question }) => question);
+}
+
+function isWitnessed({ answers }: Work, { witness }: Claim): boolean {
+  const verdicts = answers.flatMap(({ decision }) => decision.verdicts);
+  return verdicts.some(({ claim, verdict }) => claim === witness?.name && verdict === "holds");
+}
+
+function dropWitness({ witness: _, ...claim }: Claim): Claim {
+  return claim;
+}

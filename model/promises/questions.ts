@@ -1,0 +1,117 @@
+/**
+ * The scenarios that need a yes: no fault, and each promised fault alone.
+ *
+ * **Invariant.** A claim is only asked in a scenario that its premises cover. So each violation is a broken promise.
+ *
+ * **Example.** `everythingBut("lost message")` promises a slow network, but the usual scenario of that fault also loses
+ * messages. So this claim is asked on a slow network that only reorders them.
+ */
+import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
+import { type Crisis, calm, include, missingLink, slowNetwork, tornStep } from "../../spec/crisis.ts";
+import type { Model } from "../../spec/model.ts";
+import { findOpenFault, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { type OpenFault, tickBudgets } from "../checker/decide/index.ts";
+import { circumstances, type Scenario } from "../checker/index.ts";
+import { canonical } from "../checker/util/canonical-json.ts";
+import { findProblem } from "../matrix/any-protocol.ts";
+
+/** A model, and what the user has set. */
+export interface Setting {
+  /** One that was checked. */
+  readonly model: Model;
+  /** Whether it is a user's. */
+  readonly isOwn: boolean;
+  readonly parameters: unknown;
+  readonly bounds: Scenario["bounds"];
+  /** Unless it is set, questions have three processes, and some random runs have more. */
+  readonly nodes?: number | undefined;
+  /** Unless it is set, a few requests are tried. */
+  readonly requests?: number | undefined;
+}
+
+/** Some claims, and one fault under which they are promised. */
+export interface Question {
+  /** The name of the fault. */
+  readonly crisis: string;
+  readonly scenario: Scenario;
+  /** Set if the fault lasts some ticks, and longer ones are promised, too. */
+  readonly fault: OpenFault | undefined;
+  readonly claims: readonly Claim[];
+}
+
+type Place = Omit<Question, "claims">;
+
+/** All questions, in the order in which they are asked. */
+export function listQuestions(setting: Setting): readonly Question[] {
+  const questions = new Map<string, Question>();
+  const add = (place: Place, claim: Claim): void => {
+    const key = canonical([place.crisis, place.scenario]);
+    const others = questions.get(key)?.claims.filter(({ name }) => name !== claim.name) ?? [];
+    questions.set(key, { ...place, claims: [...others, claim] });
+  };
+  const { model } = setting;
+  const faults = orderFaults(model).map((crisis) => listForms(crisis, setting));
+  for (const forms of faults) {
+    for (const claim of model.claims.filter(({ kind }) => kind !== "sometimes")) {
+      const fitting = forms.filter(({ scenario }) => !isLiveness(claim) || scenario.network !== "duplicating");
+      const [first] = fitting.flatMap((place) => fitClaim(claim, place, model));
+      if (first !== undefined) add(...first);
+    }
+  }
+  const singles = faults.flatMap((forms) => forms.slice(0, 1));
+  for (const claim of model.claims.filter(({ kind }) => kind === "sometimes")) {
+    for (const premise of claim.under) {
+      // What happens under its premise also happens under more faults.
+      const places = [...singles, ...listForms(premise, setting)];
+      const mildest = places.find(({ scenario }) => isJustUnder(premise, scenario, model));
+      if (mildest !== undefined) add(mildest, claim);
+    }
+  }
+  return [...questions.values()];
+}
+
+/** A slow network comes early: most claims that get no yes fail there, and then deserve a long hunt. */
+function orderFaults(model: Model): readonly Crisis[] {
+  return [...new Set([calm, slowNetwork, ...listCrises(model)])];
+}
+
+/** The usual scenario of a fault, followed by milder ones for narrow premises. It leaves out the impossible ones. */
+function listForms(crisis: Crisis, { model, isOwn, nodes, parameters, bounds, requests }: Setting): readonly Place[] {
+  const describe = (milder: Partial<Scenario>): Place => {
+    const changes = { ...milder, bounds, ...(requests !== undefined && { requests }) };
+    const setting = { model, isOwn, nodes, parameters, changes };
+    const scenario = scenarioOf(crisis, setting);
+    return { crisis: crisis.name, scenario, fault: findOpenFault(scenario, setting) };
+  };
+  const usual = describe({});
+  if (crisis === missingLink && usual.scenario.nodes < 3) return [];
+  const milder: readonly Partial<Scenario>[] = [
+    ...(crisis === slowNetwork ? ([{ network: "unordered" }, { network: "fifo" }] as const) : []),
+    ...(crisis === tornStep ? [{ restarts: 0 }] : []),
+    ...tickBudgets.filter((budget) => usual.scenario[budget]).map((budget) => ({ [budget]: 1 })),
+  ];
+  return [usual, ...milder.map(describe)].filter(({ scenario }) => findProblem(model, scenario) === null);
+}
+
+/** The claim in the form in which it is promised in a place, if it has one. */
+function fitClaim(claim: Claim, place: Place, model: Model): readonly (readonly [Place, Claim])[] {
+  // A claim that is made only without requests is still promised for the other runs.
+  const scenario = claim.withoutRequests === true ? { ...place.scenario, requests: 0 } : place.scenario;
+  const faults = circumstances(scenario, model);
+  // Nothing is elected while a store is down, so its restart is assumed.
+  const needsStore = model.store !== undefined && scenario.restarts + scenario.amnesia > 0;
+  const forms = needsStore ? [assumeReturns(claim)] : [claim, assumeReturns(claim)];
+  return forms.filter((form) => isClaimed(form, faults)).map((form) => [{ ...place, scenario }, form]);
+}
+
+/** The claim for only those runs in which each crashed process restarts. */
+export function assumeReturns(claim: Claim): Claim {
+  if (!isLiveness(claim) || (claim.fairness.returns ?? "none") !== "none") return claim;
+  return { ...claim, fairness: { ...claim.fairness, returns: "weak" } };
+}
+
+/** Whether a scenario has the faults of a premise, and no others. */
+function isJustUnder(premise: Crisis, scenario: Scenario, model: Model): boolean {
+  const faults = circumstances(scenario, model);
+  return include(faults, premise) && faults.hazards.every((hazard) => premise.hazards.includes(hazard));
+}
