@@ -68,8 +68,8 @@ function askAboutExhibit(exhibit: Exhibit): Question {
 }
 
 const commands: readonly string[] = [
-  "npx interregnum check raft",
-  "npx interregnum check ./dist/model/bench/checker/elections/forgotten-vote.js",
+  "npx interregnum check raft --crisis calm",
+  "npx interregnum check ./dist/model/bench/checker/elections/forgotten-vote.js --crisis calm",
   ...ownMatrices.map(({ name }) => name),
   ...writeMutants(scratch),
 ];

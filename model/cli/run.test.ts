@@ -3,7 +3,7 @@ import type { Model } from "../../spec/model.ts";
 import type { Algorithm } from "../catalogue/registry.ts";
 import { commands } from "./run.ts";
 import hasty from "./test/fixtures/hasty.ts";
-import { recorded } from "./test/fixtures/recorder.ts";
+import { recorded } from "./test/fixtures/one-scenario.ts";
 
 const algorithms: Readonly<Record<string, Algorithm>> = {
   hasty: { model: hasty as unknown as Model, title: "Hasty", line: "It cannot wait.", bounds: {} },

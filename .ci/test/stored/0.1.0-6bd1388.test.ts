@@ -15,7 +15,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createElector } from "../../../impl/hosts/node/index.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
-import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { open } from "../../../model/web/play/address.ts";
 import { snapshotIn } from "../../../model/web/play/run.ts";
 

@@ -13,7 +13,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { createLease } from "../../../model/bench/scheduler/leases.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
-import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { checkElection, checkRuns } from "../../../model/testing/index.ts";
 
 const read = (file: string): string => readFileSync(join(import.meta.dirname, "released", file), "utf8");

@@ -26,8 +26,8 @@ import { readLastRun, runDue } from "../../../impl/hosts/store/index.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
+import { recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { interregnum } from "../../../model/cli/test/fixtures/program.ts";
-import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 import { linksAsTyped } from "../../../model/output/text/links.ts";
 
 const released = join(import.meta.dirname, "released");

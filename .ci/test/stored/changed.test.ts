@@ -16,7 +16,7 @@ import { type LogEntry, LogWriter } from "../../../impl/hosts/log.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { givenBy } from "../../../model/cli/commands/explore-given.ts";
 import type { Context } from "../../../model/cli/options/command.ts";
-import { type Recording, recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { type Recording, recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { openGiven } from "../../../model/web/play/given.ts";
 
 const released = join(import.meta.dirname, "released");

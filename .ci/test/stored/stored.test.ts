@@ -32,7 +32,7 @@ import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Exploration } from "../../../model/checker/index.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
-import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { nameAmong } from "../../../model/output/text/claims.ts";
 
 const released = join(import.meta.dirname, "released");

@@ -7,7 +7,7 @@ test.each([
   ["bully --claim at-most-one-leads", "holds"],
   ["bully --claim at-most-one-leads --crisis lost-message", "violated"],
   ["bully --claim at-most-one-leads --strategy breadth --max-states 5", "undecided"],
-  ["raft --nodes 2 --claim at-most-one-leads --bound term=1 --requests 0", "holds within bounds"],
+  ["raft --crisis calm --nodes 2 --claim at-most-one-leads --bound term=1 --requests 0", "holds within bounds"],
   ["bully --recovers --crisis missing-link", "violated"],
 ])("The bench reads the verdict of `check %s` from its report", async (line, verdict) => {
   const { out } = await recorded(["check", ...line.split(" ")], { algorithms: registry });

@@ -98,8 +98,10 @@ const undeclared = (name: string): string => `./dist/model/bench/checker/undecla
 
 /** Correct elections that declare nothing. The tracker must decide them for all terms: status 3 fails the bench. */
 export const trackedChecks: readonly MeasuredCommand[] = [
-  ...["votes", "lease", "prevote", "versions"].map((name) => ({ name: `npx interregnum check ${undeclared(name)}` })),
-  { name: "npx interregnum check ./raft.ts", preparation: "npx interregnum new raft.ts --from raft" },
+  ...["votes", "lease", "prevote", "versions"].map((name) => ({
+    name: `npx interregnum check ${undeclared(name)} --crisis calm`,
+  })),
+  { name: "npx interregnum check ./raft.ts --crisis calm", preparation: "npx interregnum new raft.ts --from raft" },
 ];
 
 const withoutTiming = "--crisis slow-network --claim one-leader-per-epoch";
@@ -156,7 +158,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: etcdCheck, words: "etcd's raft package in Go, with its adapter" },
   ...questions,
   ...recoveries,
-  { name: "npx interregnum check raft", words: "all its claims, with up to three requests" },
+  { name: "npx interregnum check raft --crisis calm", words: "all its claims, with up to three requests" },
   ...inAllTerms,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
   { name: "npx interregnum", words: "the first screen: 30 cells" },

@@ -54,7 +54,7 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
       [`\`${name}\`: cells without a bound`, named(commands, name)?.cells?.definite, "at least", 45],
       [`\`${name}\`: elapsed s`, named(commands, name)?.wallSeconds, "at most", 10],
     ]),
-    ["`check raft`: processor s", seconds("npx interregnum check raft"), "at most", 5.2],
+    ["`check raft --crisis calm`: processor s", seconds("npx interregnum check raft --crisis calm"), "at most", 5.2],
     ["`--nodes 4`: elapsed s", four?.wallSeconds, "at most", 60],
     ["`--nodes 5`: elapsed s", five?.wallSeconds, "at most", 600],
     ["`--nodes 5`: MB", five?.megabytes, "at most", 4096],

@@ -38,7 +38,12 @@ export const twins: readonly Twin[] = [
     command: `${checkBully} --nodes 4 --crashes 2 --restarts 1`,
     bits: 22,
   },
-  { name: "Bully, 5 processes", promela: bullyPromela(5, 0, 0), command: `${checkBully} --nodes 5`, bits: 26 },
+  {
+    name: "Bully, 5 processes",
+    promela: bullyPromela(5, 0, 0),
+    command: `${checkBully} --crisis calm --nodes 5`,
+    bits: 26,
+  },
 ];
 
 /** The options of the C compiler. Each model is one process of Promela, so partial-order reduction only costs time. */

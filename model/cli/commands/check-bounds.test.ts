@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration, Trial } from "../../checker/index.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 
 /** Checks a built-in algorithm that has these default bounds. */
 async function checking(line: string, bounds: Readonly<Record<string, number>>) {

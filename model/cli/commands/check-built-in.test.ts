@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, decide } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { findCell, listProved } from "./check-built-in.ts";
 
 const raft: Subject = { name: "raft", isBuiltIn: true, ...registry["raft"]! };

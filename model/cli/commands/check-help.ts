@@ -3,33 +3,37 @@ import type { Command } from "../options/command.ts";
 
 export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
   description: [
-    "Explores every reachable state, and shows a shortest counterexample of a claim that is violated. Ctrl-C shows what was found so far.",
+    "Checks all that a protocol promises: each claim under the faults of its premises. It shows a run that breaks a promise, or says what the pass covers. Ctrl-C shows what was found so far.",
+    "Every election in a file also promises that epochs tell its leaders apart if nothing fails, and that one leader stays after faults that pass. To promise less, give it these claims with other premises.",
+    "With --crisis, a fault option, --recovers or an option that names a search, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none.",
     "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
     "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. The scenario of its page is searched, too. Bounds that you give stay as they are.",
-    "Without --requests, a few of the model's requests are tried. If the states grow without end, the search names the bound within which it ended.",
-    "Exit status: 0 passed; 1 a claim is violated, even outside its premises; 2 bad input; 3 undecided, for example because nothing was tested, a bound is too narrow, or runs with requests are not decided.",
+    "Without --requests, a few of the model's requests are tried. If the states of a single scenario grow without end, the search names the bound within which it ended.",
+    "Exit status: 0 passed; 1 a claim is violated, in a single scenario even outside its premises; 2 bad input; 3 undecided, for example because nothing was tested, a bound is too narrow, or runs with requests are not decided.",
   ],
   brief: {
     description:
-      "Explores every state, and shows a shortest run that violates a claim.\nExit status: 0 passed, 1 a claim is violated, 2 bad input, 3 undecided.",
+      "Checks each claim under all faults that it is promised for.\nExit status: 0 passed, 1 a claim is violated, 2 bad input, 3 undecided.",
     options: [
       [
         "--crisis NAME",
-        "Allow a kind of fault: leader-crash, crash-and-return, lost-message, partition, slow-network, amnesia, …",
+        "Check only one fault: calm, leader-crash, crash-and-return, lost-message, partition, slow-network, amnesia, …",
       ],
       ["--crashes N", "Or count faults; also --restarts, --losses, --partitions"],
-      ["--nodes N", "The number of processes; 3 by default"],
+      ["--nodes N", "The number of processes; by default 3, and more in random runs"],
       ["--claim NAME", "Decide only this claim"],
-      ["--recovers", "Decide whether one leader comes back after the faults"],
       ["--bound name=N", "Explore no states beyond a bound, such as term=2"],
       ["--set name=value", "Set a parameter of the algorithm"],
       ["--trace NAME", "The form of the trace: text, short, svg, json, test"],
       ["--watch", "Check again whenever you save your file"],
       ["--notes", "Also print how the verdicts were reached"],
+      ["--smoke", "End with 0 if no violation was found, even if undecided"],
+      ["--junit FILE", "Also write the verdicts as JUnit XML"],
       ["--json", "Print the whole result as JSON"],
     ],
   },
   examples: [
+    ["interregnum check ./my-protocol.ts", "Does your protocol keep all its promises?"],
     ["interregnum check raft --crisis crash-and-return", "Does the election survive a crash?"],
     [
       "interregnum check bully --crisis slow-network --claim at-most-one-leads",
@@ -57,6 +61,9 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
       "interregnum check raft --nodes 4 --losses 1 --checkpoint raft.kept",
       "Saves a long run. To continue it, add --resume raft.kept.",
     ],
-    ["interregnum check raft --bound term=3 --claimed --json", "The claims that are made without faults, as JSON."],
+    [
+      "interregnum check raft --crisis calm --bound term=3 --claimed --json",
+      "The claims that are made without faults, as JSON.",
+    ],
   ],
 };

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { type Recording, recorded } from "../test/fixtures/recorder.ts";
+import { type Recording, recorded } from "../test/fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-ticks-"));
 afterAll(() => rmSync(directory, { recursive: true }));

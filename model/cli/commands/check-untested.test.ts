@@ -11,7 +11,7 @@ import { anyModel, registry } from "../../catalogue/registry.ts";
 import { calmScenario, decide, type Exploration, explore } from "../../checker/index.ts";
 import { countUpTo } from "../test/fixtures/counted-timeout.ts";
 import hasty from "../test/fixtures/hasty.ts";
-import { type Checked, type Recording, recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { type Checked, type Recording, recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 
 async function checking(line: string): Promise<Recording> {
   const { out, ...rest } = await recorded(["check", ...line.split(" ")], { algorithms: registry });

@@ -3,7 +3,7 @@ import { eventuallyAlways } from "../../../spec/claim.ts";
 import { leads } from "../../../spec/world.ts";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 
 test("a violated claim is shown with its shortest trace", async () => {
   const { status, out, err } = await recorded(["check", "./hasty.ts"]);

@@ -1,8 +1,7 @@
-/** `interregnum check`: explores one algorithm in one scenario. */
+/** `interregnum check` for one scenario. `check-promises.ts` has the call that names none. */
 
 import { resolve } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
-import type { Model } from "../../../spec/model.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
 import type { Entry, MissingFault } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
@@ -25,14 +24,11 @@ import {
   mayTimeOut,
 } from "../../checker/decide/index.ts";
 import {
-  checkScenario,
   type Decision,
   type ExploreOptions,
   exploring,
   InputError,
-  ProtocolError,
   type Scenario,
-  StepError,
   withWitnesses,
 } from "../../checker/index.ts";
 import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
@@ -43,36 +39,28 @@ import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { isPath } from "../load/load.ts";
-import { type Subject, subjectOf } from "../load/subject.ts";
-import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
+import { subjectOf } from "../load/subject.ts";
+import { keepingFrom } from "../options/checkpoint.ts";
 import {
   claimsAndRecoveries,
   commonClaimAsked,
   listLeftOut,
   listRecoveryClaims,
-  recoveryOptions,
   withFurtherClaims,
   withRecoveryClaims,
 } from "../options/claims.ts";
-import { type Command, type Context, helpOption } from "../options/command.ts";
-import { diskFrom, diskOptions } from "../options/disk.ts";
+import type { Command, Context } from "../options/command.ts";
+import { diskFrom } from "../options/disk.ts";
 import { findEarlierScenario } from "../options/earlier-scenarios.ts";
-import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
-import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
+import { fairnessFor } from "../options/fairness.ts";
+import { limitsFrom, mostMemory } from "../options/limits.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
+import { asksPromises } from "../options/promises.ts";
 import { resumeOrRestart, type Search } from "../options/restart.ts";
-import {
-  boundOptions,
-  budgetOptions,
-  changesFrom,
-  crisisOf,
-  scenarioFrom,
-  scenarioOptions,
-  tickOptions,
-} from "../options/scenario.ts";
-import { strategyFrom, strategyOptions } from "../options/strategy.ts";
-import { workerOptions, workersFrom } from "../options/workers.ts";
+import { changesFrom, checkedScenario, crisisOf, scenarioFrom, tickOptions } from "../options/scenario.ts";
+import { strategyFrom } from "../options/strategy.ts";
+import { workersFrom } from "../options/workers.ts";
 import { prepareForSearch, whatWasFull } from "../process/memory.ts";
 import { readProcessorTime } from "../process/pace.ts";
 import { type Watching, watched } from "../process/progress.ts";
@@ -82,104 +70,18 @@ import { EarlyTraces } from "../report/early.ts";
 import { endingLines } from "../report/ending.ts";
 import { EndlessWarning } from "../report/growth.ts";
 import { describeHarmlessFault, whileIsolated } from "../report/left-out.ts";
-import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
+import { writeForCi, writeGraph } from "../report/other-forms.ts";
 import { ProvisionalVerdicts } from "../report/provisional.ts";
 import { reportOf, type Told } from "../report/report.ts";
 import { statusOf } from "../report/status.ts";
-import {
-  choiceInWords,
-  isWithinReport,
-  renderedTrace,
-  traceOptions,
-  traceRequestFrom,
-  tracesOf,
-  writeTrace,
-} from "../report/trace-output.ts";
+import { isWithinReport, traceRequestFrom } from "../report/trace-output.ts";
 import { VectorFile } from "../report/vectors.ts";
 import { describeRestOfPage, findCell, listProved } from "./check-built-in.ts";
 import { markUnmet } from "./check-conditions.ts";
-import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
 import { findSplitBrain } from "./check-leaders.ts";
-
-const claimOptions = {
-  claim: {
-    takes: "words",
-    value: "NAME",
-    words: "Decide only this claim, by its full name, or with hyphens if that fits no other claim. Repeatable",
-  },
-  claimed: {
-    takes: "flag",
-    words: "Decide only the claims whose premises cover this scenario",
-  },
-  ...recoveryOptions,
-} as const;
-
-const modelOptions = {
-  set: {
-    takes: "pairs",
-    value: "name=value",
-    words: "Set a parameter to a word or a JSON value. Repeatable",
-  },
-  ...boundOptions,
-  symmetry: {
-    takes: "flag",
-    words: "Merge states that differ only by names of processes. The model must declare its symmetry",
-  },
-  "relative-epochs": {
-    takes: "flag",
-    words:
-      "Merge states that differ only by a shift of all epochs, which the model must declare. --bound spread=N limits their differences",
-  },
-  saturation: {
-    takes: "number",
-    value: "n",
-    least: 2,
-    words:
-      "Like --relative-epochs, and merge gaps of n or more between epochs. It finds loops in which one epoch rises alone. An invariant that does not hold is undecided",
-  },
-  reduction: {
-    takes: "flag",
-    words: "Use partial-order reduction. Traces are then not the shortest",
-  },
-  "end-at-violation": { takes: "flag", words: "End at the first violation within a claim's premises" },
-  "to-the-end": { takes: "flag", words: "Explore all states, even after every claim is decided" },
-} as const;
-
-const outputOptions = {
-  notes: {
-    takes: "flag",
-    words: "Also print the strategy, the witnesses, the fairness, and searches that were given up",
-  },
-  profile: {
-    takes: "flag",
-    words: "Also count the events in each role, and what each bound cut",
-  },
-  watch: { takes: "flag", words: "Check again whenever you save your file or its imports" },
-  progress: { takes: "flag", words: "Print the progress every ten seconds if standard error is not a terminal" },
-  ...traceOptions,
-  json: { takes: "flag", words: "Print the whole result as JSON" },
-  ...otherForms,
-  smoke: {
-    takes: "flag",
-    words: "End with status 0 if no violation was found, even if the search is unfinished",
-  },
-  ...helpOption,
-} as const;
-
-const options = {
-  ...scenarioOptions,
-  ...budgetOptions,
-  ...claimOptions,
-  ...fairnessOptions,
-  ...modelOptions,
-  ...strategyOptions,
-  ...limitOptions,
-  ...workerOptions,
-  ...checkpointOptions,
-  ...diskOptions,
-  ...outputOptions,
-} as const;
+import { optionGroups, options } from "./check-options.ts";
+import { describeSubject, explainFailure, writeOutputs } from "./check-outputs.ts";
 
 /** The command `check`. */
 export const check: Command = {
@@ -188,18 +90,7 @@ export const check: Command = {
   usage: "check <algorithm | ./file.ts> [options]",
   takesAlgorithm: true,
   ...checkHelp,
-  options: [
-    ["Scenario", scenarioOptions],
-    ["Faults (none by default)", budgetOptions],
-    ["Claims (all by default)", claimOptions],
-    ["Infinite runs", fairnessOptions],
-    ["Model", modelOptions],
-    ["Search strategy", strategyOptions],
-    ["Limits", limitOptions],
-    ["Threads", workerOptions],
-    ["Long runs", { ...checkpointOptions, ...diskOptions }],
-    ["Output", outputOptions],
-  ],
+  options: optionGroups,
   run,
 };
 
@@ -224,6 +115,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     return runOnChange(["check", ...rest], resolve(terminal.directory, argument), terminal);
   }
   const asked = await subjectOf(argument, context, true);
+  if (asksPromises(typed)) {
+    const { checkPromises } = await import("./check-promises.ts");
+    return checkPromises(asked, given, { subject: argument, options: typed }, terminal);
+  }
   const addsCommon = commonClaimAsked(given, asked);
   const withCommon = addsCommon === undefined ? asked : withRecoveryClaims(asked);
   const subject = await withFurtherClaims(withCommon, given.claim);
@@ -387,8 +282,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       subject.isBuiltIn ? undefined : mostCallSeconds,
     )
     .catch((error: unknown) => {
-      if (error instanceof StepError) writeException(error, outputs);
-      throw withParameters(named(error), given.set, parameters);
+      throw explainFailure(named(error), outputs, parameters);
     })
     .finally(close);
   enter("writing the result");
@@ -402,7 +296,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const warnings = [...(missingPart ? [missingPart] : []), ...describePartlyPromised(partly)];
   const advice: Told = {
     caveats: warnings,
-    ...told(subject, seconds),
+    ...describeSubject(subject, seconds),
     ...memory,
     hasLimit,
     hasSplitBrain,
@@ -437,22 +331,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
-  const status = statusOf(result, advice);
-  if (request === null || isWithinReport(request)) {
-    report();
-    if (!isFinished(result)) tellStopped();
-    return status;
-  }
-  const traces = tracesOf(result, onFifo);
-  const [first] = traces;
-  const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
-  if (text !== null && request.out !== undefined) writeTrace(text, request.out);
-  if (text !== null && request.out === undefined) terminal.out(text.trimEnd());
-  else report();
+  writeOutputs(outputs, { result, onFifo }, report);
   if (!isFinished(result)) tellStopped();
-  const choice = choiceInWords(traces, request, given.recovers);
-  if (choice !== "") terminal.err(choice);
-  return status;
+  return statusOf(result, advice);
 }
 
 /** What the options have removed from the named crisis. */
@@ -508,41 +389,4 @@ function withholdPass(decision: Decision, missing: MissingFault | undefined): De
 function describePartlyPromised(claims: readonly Claim[]): readonly string[] {
   const names = quoteAll(claims.map(({ name }) => name));
   return claims.length === 0 ? [] : [`Left out for ${names}: the runs in which the store stops permanently.`];
-}
-
-function checkedScenario(model: Model, scenario: Scenario): void {
-  try {
-    checkScenario(model, scenario);
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, `check: ${error.message}`);
-  }
-}
-
-/** Adds the parameters that were set to an error from a protocol, because they may be the cause. */
-function withParameters(error: unknown, set: Readonly<Record<string, string>>, parameters: unknown): unknown {
-  if (!(error instanceof ProtocolError) || Object.keys(set).length === 0) return error;
-  const [what, ...rest] = error.message.split("\n");
-  const lines = [what, `The parameters were: ${JSON.stringify(parameters)}`, ...rest];
-  return error instanceof StepError
-    ? new StepError(lines.join("\n"), error.exploration, error.code)
-    : new InputError(error.code, lines.join("\n"));
-}
-
-/** The description of each claim, by its name. */
-function wordsOf({ claims }: Model): Readonly<Record<string, string>> {
-  return Object.fromEntries(withWitnesses(claims).map(({ name, words }) => [name, words]));
-}
-
-function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
-  return {
-    title,
-    model,
-    claims: model.claims,
-    seconds,
-    isOwn: !isBuiltIn,
-    words: wordsOf(model),
-    hasEpochs: model.epochs !== undefined && model.epochs.period === undefined,
-    noClaims: `${model.claims.length === 0 ? "There are no claims" : "No claim is made in this scenario"}. The states were only counted.`,
-  };
 }

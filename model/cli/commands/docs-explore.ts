@@ -7,7 +7,8 @@ import { type Entry, hasItsFault } from "../../catalogue/entry.ts";
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
 import { type Decision, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
-import { entriesFor, isElection } from "../../matrix/any-protocol.ts";
+import { entriesFor } from "../../matrix/any-protocol.ts";
+import { isElection } from "../../matrix/election.ts";
 import { countAllRuns } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
 import { type Change, joinChanges, type Role } from "../../output/pages/pictures/roles.ts";
@@ -16,6 +17,7 @@ import type { FaultAnswers } from "../../output/pages/subject.ts";
 import type { Subject } from "../load/subject.ts";
 import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../options/every-crisis.ts";
 import type { Given } from "../options/options.ts";
+import { watched } from "../process/progress.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { describeRowLeftOut } from "../report/left-out.ts";
 import { listAnswers, writeRecovery } from "./docs-recovery.ts";
@@ -77,7 +79,7 @@ export async function exploreForPage(
   // Bounds that the user gives keep their meaning, as in `check`.
   const testsBounds = Object.values(given.bound).every((most) => most === "none");
   const elects = await terminal.interruptible(async (signal) => {
-    const answer = isElection(asked, signal);
+    const answer = await watched(isElection({ ...asked, requests: asked.changes?.requests }, { signal }), terminal);
     return signal.aborted ? null : answer;
   }, mostSeconds);
   if (elects === null) return null;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { type Recording, recorded } from "../test/fixtures/recorder.ts";
+import { type Recording, recorded } from "../test/fixtures/one-scenario.ts";
 import { exampleProtocol } from "./example-protocol.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-explore-"));

@@ -15,15 +15,10 @@ describe("a new protocol", () => {
       expect(status).toBe(0);
       expect(out).toContain(`npx interregnum check ./${file}`);
       const checked = await recordedAsJson(["check", `./${file}`], { directory });
-      expect(checked).toMatchObject({
-        err: "",
-        status: 1,
-        byClaim: {
-          "at most one leads": { verdict: "violated" },
-          "all follow one": { verdict: "holds", claimed: true },
-        },
-      });
+      expect(checked).toMatchObject({ err: "", status: 1, byClaim: { "at most one leads": { verdict: "violated" } } });
       expect(checked.byClaim["at most one leads"]!.steps).toBeLessThan(10);
+      const other = await recordedAsJson(["check", `./${file}`, "--claim", "all-follow-one"], { directory });
+      expect(other).toMatchObject({ status: 0, byClaim: { "all follow one": { verdict: "holds", claimed: true } } });
     },
   );
 

@@ -12,7 +12,6 @@ import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { locatePage } from "../report/manual.ts";
 import { exampleProtocol } from "./example-protocol.ts";
-import { nameExpectedTable } from "./matrix/matrix-call.ts";
 
 const options = {
   from: { takes: "word", value: "ALGORITHM", names: "algorithm", words: "Copy this built-in algorithm, such as raft" },
@@ -28,7 +27,7 @@ export const newProtocol: Command = {
   summary: "Write an example protocol, or copy an algorithm",
   usage: "new <my-protocol.ts> [options]",
   description: [
-    "Writes an election with a bug, in 40 lines with comments, and prints the commands that find the bug.",
+    "Writes an election with a bug, in 40 lines with comments, and prints the command that finds the bug.",
     "The file may be TypeScript (.ts, .mts) or JavaScript (.js, .mjs). An existing file is never overwritten.",
     "With --from, it writes the reducer of a built-in algorithm instead, with its comments and a model with its claims. Change a line, and check what breaks. Hosts run the copy as they run its original. A copy is always TypeScript.",
     "Exit status: 0 the file was written, 2 it was not.",
@@ -62,18 +61,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   write(resolve(terminal.directory, path), path, exampleProtocol(basename(path, extension), isTyped));
   const typed = writeArgument(path);
-  const expecting = `npx interregnum matrix ${typed} --expect ${quoted(nameExpectedTable(path))}`;
   terminal.out(
     [
       `${path} contains an election with a bug. Find it, then correct it:`,
       "",
       `  npx interregnum check ${typed}`,
-      `  npx interregnum matrix ${typed}`,
-      "",
-      "Then record its table, and let your CI compare with that:",
-      "",
-      `  ${expecting} --update`,
-      `  ${expecting}`,
       "",
       `A majority vote corrects it: see ${locatePage("guides/check-a-protocol.md", terminal.directory)}`,
     ].join("\n"),
@@ -85,7 +77,7 @@ async function writeCopy(algorithm: string, path: string, { terminal }: Context)
   // The example needs neither the algorithms nor a parser.
   const { registry } = await import("../../catalogue/registry.ts");
   const { copyAlgorithm } = await import("../copy/copy.ts");
-  const { listCheckOptions, listRunAdvice } = await import("../copy/first-check.ts");
+  const { listCheckAdvice, listRunAdvice } = await import("../copy/first-check.ts");
   if (!Object.hasOwn(registry, algorithm)) {
     const remedy = insteadOf(algorithm, Object.keys(registry), "built-in algorithms");
     throw new InputError(
@@ -102,14 +94,12 @@ async function writeCopy(algorithm: string, path: string, { terminal }: Context)
   }
   const absolute = resolve(terminal.directory, path);
   write(absolute, path, copyAlgorithm(algorithm, basename(path, extension)));
-  const question = [writeArgument(path), ...listCheckOptions(algorithm)].join(" ");
   const missing = ["interregnum", "ts-pattern"].filter((name) => !isInstalled(name, dirname(absolute)));
   terminal.out(
     [
       `${path} contains a copy of ${algorithm}. Check it, change a line, and check it again:`,
       "",
-      `  npx interregnum check ${question}`,
-      `  npx interregnum matrix ${question}`,
+      ...listCheckAdvice(algorithm, writeArgument(path)),
       "",
       ...listRunAdvice(algorithm),
       ...(missing.length === 0 ? [] : [`For types in your editor, or to import the file, install ${listed(missing)}.`]),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { keysIn } from "../process/terminal.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { afterKey } from "./replay.ts";
 
 const hasty = join(import.meta.dirname, "../test/fixtures/hasty.ts");

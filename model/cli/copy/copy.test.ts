@@ -9,7 +9,7 @@ import { calmScenario, explore } from "../../checker/index.ts";
 import { patched } from "../../museum/patch.ts";
 import { packageRoot } from "../../package-root.ts";
 import { loadModel } from "../load/load.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 import { copyAlgorithm } from "./copy.ts";
 import { listCheckOptions } from "./first-check.ts";
 

@@ -18,15 +18,41 @@ const needsNoBounds: readonly string[] = ["raft"];
 /** The runs with requests of these are too many to be decided, so the first check would be no pass. */
 const needsNoRequests: readonly string[] = ["zookeeper"];
 
-/** The arguments after the file's name. For most algorithms they include bounds, since a file has none by default. */
+/** The arguments of a check of one scenario. For most algorithms they include bounds, since a file has none by default. */
 export function listCheckOptions(algorithm: string): readonly string[] {
   const usual = needsNoBounds.includes(algorithm) ? {} : registry[algorithm]!.bounds;
   const bounds = { ...usual, ...boundsForFailover[algorithm] };
-  const needed = runsWith[algorithm];
   return [
-    ...(needed === undefined ? [] : ["--set", `${needed.name}=true`]),
+    ...listSettings(algorithm),
     ...Object.entries(bounds).flatMap(([name, most]) => ["--bound", `${name}=${most}`]),
     ...(needsNoRequests.includes(algorithm) ? ["--requests", "0"] : []),
+  ];
+}
+
+function listSettings(algorithm: string): readonly string[] {
+  const needed = runsWith[algorithm];
+  return needed === undefined ? [] : ["--set", `${needed.name}=true`];
+}
+
+/**
+ * The lines with the commands that check a copy.
+ *
+ * @param file - as an argument
+ */
+export function listCheckAdvice(algorithm: string, file: string): readonly string[] {
+  const write = (...words: readonly string[]): string => `  npx interregnum ${words.join(" ")}`;
+  const options = listCheckOptions(algorithm);
+  const bounded = [
+    "",
+    "That can take minutes for this algorithm, and leave a promise undecided. These",
+    "commands answer within bounds, without faults and under each fault:",
+    "",
+    write("check", file, "--crisis", "calm", ...options),
+  ];
+  return [
+    write("check", file, ...listSettings(algorithm)),
+    ...(options.includes("--bound") ? bounded : []),
+    write("matrix", file, ...options),
   ];
 }
 

@@ -13,7 +13,7 @@ import { calmScenario, explore } from "../../checker/index.ts";
 import { packageRoot } from "../../package-root.ts";
 import { loadModel } from "../load/load.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { copyAlgorithm } from "./copy.ts";
 import {
   amongTabs,

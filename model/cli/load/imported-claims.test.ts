@@ -10,7 +10,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
 import { noted } from "../process/calls.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { guardImportedClaims, listLostSwitches } from "./imported-claims.ts";
 import { copyObjects, type Fields } from "./shapes.ts";
 

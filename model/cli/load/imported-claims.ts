@@ -52,6 +52,12 @@ export function listLostSwitches(model: Model): readonly string[] {
     );
 }
 
+/** The names of the built-in algorithms that a model may be a copy of. */
+export function nameOriginals(model: Model): readonly string[] {
+  const originals = listOriginals(model).map((original) => original.model);
+  return Object.keys(registry).filter((name) => originals.includes(registry[name]!.model));
+}
+
 /** A built-in algorithm, with its claims, witnesses and history variables. */
 interface Original extends Pick<BuiltIn, "model" | "family"> {
   readonly parts: ReadonlySet<string>;

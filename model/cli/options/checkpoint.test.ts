@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Exploration } from "../../checker/index.ts";
 import { plainly, type Terminal } from "../process/terminal.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { keepingFrom } from "./checkpoint.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=30", "--json"];

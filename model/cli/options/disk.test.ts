@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import raftElection from "../../catalogue/known/raft-election.ts";
 import { calmScenario, explore, type Scenario } from "../../checker/index.ts";
 import { plainly, type Terminal } from "../process/terminal.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { diskFrom, type OpenDisk } from "./disk.ts";
 
 const scenario: Scenario = { ...calmScenario, network: "set", timing: "asynchronous", bounds: { term: 1 } };

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 
 async function recovering(line: string): Promise<Exploration> {
   const { out, err } = await recorded(["check", ...line.split(" "), "--recovers", "--json"], { algorithms: registry });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fair, unfair } from "../../../spec/fairness.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 import { breachInWords, fairnessFrom, fairnessInWords } from "./fairness.ts";
 
 test("a claim over infinite runs is shown with the steps that repeat and the fairness assumptions", async () => {

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { memoryTaken } from "../process/memory.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 import { bytesOf } from "./limits.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];

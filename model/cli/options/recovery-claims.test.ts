@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 import { interregnum, withFile } from "../test/fixtures/program.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 const checking = (...args: readonly string[]) => recorded(["check", ...args], { algorithms: registry });
 

@@ -1,8 +1,9 @@
 /** Makes a scenario from options. */
 
 import { type Crisis, missingLink } from "../../../spec/crisis.ts";
+import type { Model } from "../../../spec/model.ts";
 import { type FurtherCrisis, furtherCrises, listCrises, namedCrises, scenarioOf } from "../../catalogue/crises.ts";
-import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
+import { type Budgets, boundsOf, calmScenario, checkScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { findField } from "../../checker/semantics/measures.ts";
 import { failingLinkBudget, linkHeals } from "../../output/text/failing-links.ts";
@@ -113,6 +114,16 @@ export function scenarioFrom(given: ScenarioGiven, subject: Subject, isForRecove
   const parameters = readsTimers ? parametersFrom(set, model, undefined) : undefined;
   const changes = { ...changesFrom(given), bounds: boundsFrom(given.bound, subject) };
   return scenarioOf(crisis, { model, isOwn: !isBuiltIn, nodes, parameters, changes, isForRecovery });
+}
+
+/** @throws InputError if the scenario is invalid, or does not suit the model */
+export function checkedScenario(model: Model, scenario: Scenario): void {
+  try {
+    checkScenario(model, scenario);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, `check: ${error.message}`);
+  }
 }
 
 /** The fields of a scenario that options set, except its bounds. */

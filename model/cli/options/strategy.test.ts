@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
 import { columns } from "../../output/text/layout.ts";
-import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/one-scenario.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];
 

@@ -2,8 +2,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { interregnum, withFile } from "../test/fixtures/program.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
 import { modelOf } from "./worker-model.ts";
 
 test("Ctrl-C ends all workers, with the results so far and status 3", { tags: "long" }, async () => {

@@ -2,6 +2,7 @@
 
 import type { Claim } from "../../../spec/claim.ts";
 import { keepMark } from "../../../spec/copies.ts";
+import { keepLemma } from "../../../spec/lemmas.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import type { View, World } from "../../../spec/world.ts";
@@ -103,7 +104,7 @@ export function noted(model: Model, guard?: Guard): Model {
     wrapper.toString = (): string => String(original);
     // The matrix asks whether `leadership` takes arguments.
     Object.defineProperty(wrapper, "length", { value: original.length });
-    wrapped.set(of, [original, keepMark(wrapper, original)]);
+    wrapped.set(of, [original, keepLemma(keepMark(wrapper, original), original)]);
     return wrapper;
   };
   /** A copy of a part that includes `others` and keeps what the part inherits. */

@@ -13,7 +13,7 @@ const pauses = { rewritten: 100, printed: 10_000 } as const;
 /** How to show the progress of an exploration. */
 export interface Watching {
   /** A text before the progress line, if one of several explorations is shown. */
-  readonly what?: string;
+  readonly what?: string | (() => string);
   /** The milliseconds before the first line on a terminal, so that a short exploration does not flicker. */
   readonly patience?: number;
   /** Whether to print lines on standard error if it is not a terminal. */
@@ -76,7 +76,8 @@ export async function watched<R>(
         due = now + pause;
         isShown = true;
         const above = progress && provisional ? provisional.listLines() : [];
-        const line = what + progressLine(next.value, pace, process.memoryUsage.rss(), width - what.length);
+        const head = typeof what === "string" ? what : what();
+        const line = head + progressLine(next.value, pace, process.memoryUsage.rss(), width - head.length);
         print([...above, line].join("\n"));
       }
       await setImmediate();

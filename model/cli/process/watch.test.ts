@@ -1,8 +1,8 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { interregnum, withFile } from "../test/fixtures/program.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
 
 const protocol = `import { name } from "./name.ts";
 export default {

@@ -7,7 +7,7 @@ import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { isOnePromisedIn, isPromisedIn } from "../../catalogue/promised.ts";
 import { findProvedClaim } from "../../catalogue/proved.ts";
 import { calmScenario } from "../../checker/index.ts";
-import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
+import { budgetIn, budgetNames, hazards } from "../../checker/semantics/scenario.ts";
 import { addFaults, type Dose, isInTicks } from "../../matrix/breaking/faults.ts";
 import { lowerLimit, type Run } from "../../matrix/breaking/probe.ts";
 import {
@@ -214,7 +214,8 @@ export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "own" | 
   const { nodes, network, links, crashing } = scenario;
   const spell = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   const flags = [
-    // Otherwise `check` could show a run with more processes, or with a request.
+    // Otherwise `check` could show a run with other faults, with more processes, or with a request.
+    ...(hazards(scenario).length === 0 ? ["--crisis calm"] : []),
     `--nodes ${nodes}`,
     ...(entry.model.requests === undefined || scenario.requests > 0 ? [] : ["--requests 0"]),
     ...budgetNames

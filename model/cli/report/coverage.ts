@@ -1,7 +1,7 @@
 /** What a pass of `check` covers. */
 import { isAskedWithRequests } from "../../checker/decide/index.ts";
 import type { Decision } from "../../checker/index.ts";
-import { budgetNames, hazards, type Scenario } from "../../checker/semantics/scenario.ts";
+import { budgetNames, hazards, nameHazards, type Scenario } from "../../checker/semantics/scenario.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import { countFaults } from "../options/scenario.ts";
 import { countRequests, describeBounds, findCommonBounds } from "./left-out.ts";
@@ -23,7 +23,7 @@ export function describeCoverage(result: Decision): string {
 /** The faults without a limit by their names, and then the others with their amounts. */
 function listFaults(scenario: Scenario): readonly string[] {
   const spent = Object.fromEntries(budgetNames.map((name) => [name, 0]));
-  const unlimited = hazards({ ...scenario, ...spent });
+  const unlimited = nameHazards(hazards({ ...scenario, ...spent }));
   const amounts = countFaults({ ...scenario, requests: 0 });
   return amounts.length === 0 ? unlimited : [...unlimited, `at most ${listed(amounts)}`];
 }

@@ -7,6 +7,7 @@ import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
 import { quoted } from "../../output/text/shell.ts";
 import { plainName, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
+import { asksPromises } from "../options/promises.ts";
 import { settingOptions } from "../options/scenario.ts";
 import { isStuck } from "./alarms.ts";
 import { listLimits } from "./limits.ts";
@@ -25,14 +26,17 @@ export interface Call {
 
 /** What follows the verdicts and traces of a call. */
 export function endingLines(result: Decision, advice: Advice, call: Call, { width, paint }: Page): readonly string[] {
-  const [purpose, ...commands] = suggestNext(result, advice, call);
   const sentences = [...describeResult(result, advice, paint), ...listLimits(result, advice)];
-  const written = commands.map((words) => `npx interregnum ${printable(words.map(quoted).join(" "))}`);
-  return ["", ...sentences.flatMap((sentence) => wrapAdvice(sentence, width)), ...nextLines(purpose, written, width)];
+  const next = nextLines(suggestNext(result, advice, call), width);
+  return ["", ...sentences.flatMap((sentence) => wrapAdvice(sentence, width)), ...next];
 }
 
+/** What to do next, and the arguments of the commands that do it. */
+export type NextStep = readonly [purpose: string, ...commands: (readonly string[])[]];
+
 /** The next step, after an empty line. A command is never wrapped, so that it can be copied. */
-function nextLines(purpose: string, commands: readonly string[], width: number): readonly string[] {
+export function nextLines([purpose, ...calls]: NextStep, width: number): readonly string[] {
+  const commands = calls.map((words) => `npx interregnum ${printable(words.map(quoted).join(" "))}`);
   const head = `Next, ${purpose}:`;
   const whole = `${head} ${commands[0]}`;
   if (commands.length === 1 && columns(whole) <= width) return ["", whole];
@@ -49,42 +53,50 @@ function isNotCheckpoint(option: string): boolean {
   return option !== "checkpoint" && option !== "resume";
 }
 
-/** What to do next, and the arguments of the commands that do it. */
-function suggestNext(
-  result: Decision,
-  advice: Advice,
-  { subject, options }: Call,
-): readonly [purpose: string, ...commands: (readonly string[])[]] {
-  const { verdicts, stopped, foreign } = result;
-  const typed = (isKept: (name: string) => boolean): readonly string[] =>
-    options.filter(([name]) => isKept(name)).flatMap(([name, ...value]) => [`--${name}`, ...(value as string[])]);
-  const again = ["check", subject, ...typed((name) => !notRepeated.split(" ").includes(name))];
+/** Some options of a call, as they were typed. */
+export function repeatOptions({ options }: Call, isKept: (name: string) => boolean): readonly string[] {
+  return options.filter(([name]) => isKept(name)).flatMap(([name, ...value]) => [`--${name}`, ...(value as string[])]);
+}
+
+/**
+ * The commands that play a counterexample.
+ *
+ * @param finding - the arguments of a command that finds it again
+ */
+export function suggestPlaying({ foreign }: Decision, { options }: Call, finding: readonly string[]): NextStep {
+  const purpose = foreign ? "step through the counterexample" : "play the counterexample in your browser";
+  const player = foreign ? "replay" : "explore";
+  const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
+  if (trace === "json" && file !== undefined) return [purpose, [player, file]];
+  return [purpose, [...finding, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
+}
+
+function suggestNext(result: Decision, advice: Advice, call: Call): NextStep {
+  const { verdicts, stopped } = result;
+  const { subject, options } = call;
+  const typed = (isKept: (name: string) => boolean): readonly string[] => repeatOptions(call, isKept);
+  const repeat = (isKept: (name: string) => boolean): readonly string[] => {
+    // Without the option that has named its scenario, the command would ask for all promises.
+    const calm = asksPromises(options.filter(([name]) => isKept(name))) ? ["--crisis", "calm"] : [];
+    return ["check", subject, ...calm, ...typed(isKept)];
+  };
+  const again = repeat((name) => !notRepeated.split(" ").includes(name));
   const violated = verdicts.filter((one) => isExpected(one) && one.verdict === "violated");
   const first = findFirstViolation(verdicts);
-  if (first !== undefined) {
-    const purpose = foreign ? "step through the counterexample" : "play the counterexample in your browser";
-    const player = foreign ? "replay" : "explore";
-    const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
-    if (trace === "json" && file !== undefined) return [purpose, [player, file]];
-    const alone = [...again, ...listClaimArguments(first.claim, advice.claims ?? [])];
-    return [purpose, [...alone, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
-  }
+  if (first !== undefined)
+    return suggestPlaying(result, call, [...again, ...listClaimArguments(first.claim, advice.claims ?? [])]);
   const removing = advice.missingFault?.option;
-  if (removing !== undefined)
-    return ["try it with the fault", ["check", subject, ...typed((name) => `--${name}` !== removing)]];
+  if (removing !== undefined) return ["try it with the fault", repeat((name) => `--${name}` !== removing)];
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
-    return ["let it finish", ["check", subject, ...typed(isNotCheckpoint)]];
+    return ["let it finish", repeat(isNotCheckpoint)];
   if (advice.hasSplitBrain === true)
     return ["see the run with two leaders", [...again, "--claim", plainName(atMostOneLeads().name)]];
   if (isStuck(result, advice) && !options.some(([name]) => name === "recovers"))
     return ["see a run that stays without a leader", [...again, "--recovers"]];
   const { reasons = [] } = judgeCheck(result, advice);
   if (reasons.length === 1 && reasons[0] === "requests")
-    return [
-      "give the runs with a request a search of their own",
-      ["check", subject, ...typed(isNotCheckpoint), "--requests", "1"],
-    ];
+    return ["give the runs with a request a search of their own", [...repeat(isNotCheckpoint), "--requests", "1"]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
   if (stopped !== null && stopped !== "decided" && !hasOutlook && !lacksOnlyBounds(result)) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.

@@ -73,7 +73,10 @@ function nameAssumptions({ verdicts, acceptedWithin }: Decision): readonly strin
 
 /** With how many requests all verdicts stay the same. */
 function summariseRequests({ verdicts }: Decision): readonly string[] {
-  const holding = verdicts.filter((one) => isAskedWithRequests(one) && one.verdict !== "undecided");
+  // A yes of the search for one term covers any number.
+  const holding = verdicts.filter(
+    (one) => isAskedWithRequests(one) && one.verdict !== "undecided" && one.evidence.isOneTerm !== true,
+  );
   const isUnseen = verdicts.some(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   if (holding.length === 0 && !isUnseen) return [];
   const countLeast = (of: "same" | "withinBounds"): number =>

@@ -171,7 +171,7 @@ test("a deadlock of a user's protocol is in the first sentence, and the next ste
   expect(conclude(stuck, own)).toMatch(/^Passed \(exit status 0\): the protocol can get stuck .* \(a deadlock\)/);
   expect(conclude({ ...stuck, ...withinChosenBounds }, own)).toMatch(/^[^.]+stuck/);
   expect(conclude({ ...stuck, verdicts: [split] }, own)).toMatch(/^[^.]+two processes[^.]+stuck/);
-  expect(report(stuck, own)).toMatch(/check toy --recovers$/);
+  expect(report(stuck, own)).toMatch(/check toy --crisis calm --recovers$/);
   expect(conclude(stuck)).toMatch(/^Passed \(exit status 0\): “safe” holds/);
 });
 
@@ -250,7 +250,7 @@ test("undecided runs with requests are no pass, and the report says so once", ()
   };
   expect(conclude(result)).toMatch(/^Undecided .* Runs with requests are not decided\. .* add --requests 0\./);
   expect(conclude(result).match(/Runs with/g)).toHaveLength(1);
-  expect(report(result)).toMatch(/check toy --requests 1$/);
+  expect(report(result)).toMatch(/check toy --crisis calm --requests 1$/);
 });
 
 test("a pass says in one sentence what it covers", () => {
@@ -261,7 +261,7 @@ test("a pass says in one sentence what it covers", () => {
   );
   const harsher = { ...calmScenario, network: "unordered", crashes: 2, restarts: 1 } as const;
   expect(conclude({ scenario: harsher, verdicts: [verdict({})] })).toContain(
-    "That covers 3 processes under reordering and at most 2 crashes and 1 restart.",
+    "That covers 3 processes under reordered messages and at most 2 crashes and 1 restart.",
   );
   expect(conclude({ verdicts: [verdict({})] })).toContain("That covers 3 processes without faults.");
 });
@@ -272,7 +272,7 @@ test("the result names only the faults of the run", () => {
   const concludeFor = (run: Trace, claimed = true): string =>
     conclude({ scenario, verdicts: [{ ...broken, trace: run, claimed }] });
   expect(concludeFor(trace(1))).toContain("is violated. The run needs no fault.");
-  expect(concludeFor({ ...trace(1), steps: [crash] })).toContain("is violated. The run needs only crash.");
+  expect(concludeFor({ ...trace(1), steps: [crash] })).toContain("is violated. The run needs only leader crash.");
   expect(concludeFor({ ...trace(1), steps: [crash] }, false)).toContain(": under crash “bad” is violated.");
 });
 
@@ -395,10 +395,12 @@ test("a claim that is not made here is shown with the faults under which it is n
     report({ scenario: { ...calmScenario, ...faults }, verdicts: [verdict({ claimed: false, under })] })
       .split("\n")
       .find((text) => text.includes("(✓) safe"));
-  expect(line([calm, leaderCrash])).toBe("(✓) safe: holds; not promised under loss");
+  expect(line([calm, leaderCrash])).toBe("(✓) safe: holds; not promised under lost message");
   expect(line([calm], { start: "staggered" })).toBe("(✓) safe: holds; not promised under a staggered start");
-  expect(line([calm], { timing: "asynchronous" })).toBe("(✓) safe: holds; not promised under asynchrony");
-  expect(line([leaderCrash, lostMessage])).toBe("(✓) safe: holds; not promised under crash and loss together");
+  expect(line([calm], { timing: "asynchronous" })).toBe("(✓) safe: holds; not promised under slow network");
+  expect(line([leaderCrash, lostMessage])).toBe(
+    "(✓) safe: holds; not promised under leader crash and lost message together",
+  );
   expect(line([calm, leaderCrash], { crashes: 2, losses: 0 })).toBe(
     "(✓) safe: holds; promised for one fault, not for 2",
   );

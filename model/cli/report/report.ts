@@ -144,7 +144,7 @@ function countLines(result: Decision, { seconds }: Told, { width, paint }: Page)
 }
 
 /** The fairness assumptions of the explored runs, each with the claims that depend on it. */
-function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): readonly string[] {
+export function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): readonly string[] {
   const claims = new Map<string, string[]>();
   for (const { claim, title = claim, liveness } of verdicts) {
     if (liveness === undefined || liveness.fairness === null) continue;
@@ -156,7 +156,7 @@ function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): reado
   return ["", paint("bold", "Fairness: what must happen in an infinite run"), ...lines];
 }
 
-function tracesLines(result: Decision, told: Told, page: Page): readonly string[] {
+export function tracesLines(result: Decision, told: Told, page: Page): readonly string[] {
   const { words, onFifo, shown } = told;
   const hasViolation = result.verdicts.some(({ verdict, trace }) => verdict === "violated" && trace !== undefined);
   const first = findFirstViolation(result.verdicts);
@@ -211,7 +211,7 @@ const lacksSaturation =
   "Its loop was replayed on the protocol many times. It could still end at some gap between epochs that was not tried, so it is no verdict. If saturation: 2 is true of the protocol and you add it to epochs, this is a counterexample.";
 
 /** The first run that only lacks a declaration to be a counterexample, and the long walks of the other claims. */
-function longRunLines(result: Decision, told: Told, page: Page): readonly string[] {
+export function longRunLines(result: Decision, told: Told, page: Page): readonly string[] {
   const open = result.verdicts.filter(({ verdict }) => verdict !== "violated");
   const loop = open.find(({ longRun }) => longRun !== undefined);
   return open

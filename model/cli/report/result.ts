@@ -18,6 +18,7 @@ import {
 } from "../../checker/index.ts";
 import { hazards } from "../../checker/semantics/scenario.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
+import { describeNeededFaults } from "../../output/text/needed-faults.ts";
 import { capitalize, counted, listed, printable } from "../../output/text/words.ts";
 import type { Paint } from "../process/terminal.ts";
 import { describeAlarms } from "./alarms.ts";
@@ -32,7 +33,6 @@ import {
   isForAllTermsWithoutRequests,
   writeBounds,
 } from "./left-out.ts";
-import { describeNeededFaults } from "./needed-faults.ts";
 import { exitStatuses, judgeCheck, labelResult } from "./status.ts";
 import { type Advice, describeExtent, findMainSearch, isGivenUp } from "./summary.ts";
 import { describeUnpromised } from "./unpromised.ts";

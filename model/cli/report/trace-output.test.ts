@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { readXml } from "../../checker/test/support/well-formed.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 
 let directory: string;
 beforeAll(() => {

@@ -1,9 +1,9 @@
 /** The result of a check in which only claims outside their premises are violated. */
 import { listReasonsOfRow, testsPromise } from "../../checker/decide/index.ts";
 import type { Decision } from "../../checker/index.ts";
+import { nameFaultsOfRun } from "../../output/text/needed-faults.ts";
 import { counted } from "../../output/text/words.ts";
 import { describeLeaders, describeRecovery } from "./alarms.ts";
-import { nameFaultsOfRun } from "./needed-faults.ts";
 import { judgeCheck } from "./status.ts";
 import type { Advice } from "./summary.ts";
 import { findFirstViolation, nameOf } from "./verdicts.ts";

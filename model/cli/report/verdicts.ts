@@ -1,9 +1,10 @@
 /** The verdicts of a report: one line for each claim. */
 
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import { type Crisis, covers, hasHazard, storeCrash } from "../../../spec/crisis.ts";
+import { type Crisis, covers, hasHazard, slowNetwork, storeCrash } from "../../../spec/crisis.ts";
 import { isCounted, isOpenClaim } from "../../checker/decide/index.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
+import { nameHazards } from "../../checker/semantics/scenario.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { nameVerdict } from "../../output/text/claims.ts";
 import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
@@ -41,7 +42,12 @@ export function nameOf(verdict: Pick<Verdict, "claim" | "kind" | "title">): stri
 }
 
 /** A line for each claim, and for each witness that is missed. `--notes` adds the others, and what the brackets mean. */
-export function verdictLines(result: Decision, advice: Advice, page: Page): readonly string[] {
+export function verdictLines(
+  result: Decision,
+  advice: Advice,
+  page: Page,
+  describe: typeof describeClaim = describeClaim,
+): readonly string[] {
   const { width, paint } = page;
   const reached = result.verdicts.filter(({ witnessOf = [], verdict }) => witnessOf.length > 0 && verdict === "holds");
   // The line of a claim says that its witness was not reached.
@@ -58,7 +64,7 @@ export function verdictLines(result: Decision, advice: Advice, page: Page): read
       mark: mark === "" ? "" : bracket(mark, !isOutside),
       format: isOutside ? "yellow" : format,
       name: `${nameOf(verdict)}:`,
-      text: verdict.kind === "sometimes" ? describeExample(verdict, result) : describeClaim(verdict, result, advice),
+      text: verdict.kind === "sometimes" ? describeExample(verdict, result) : describe(verdict, result, advice),
     };
   });
   if (advice.hasNotes !== true) return layOut(rows, page);
@@ -168,7 +174,7 @@ function conditionOf({ verdict }: Verdict, { lateTicks = 0 }: Scenario): string 
   return ` if at most ${counted(lateTicks, "tick passes", "ticks pass")} while messages are in flight`;
 }
 
-function outcomeOf(result: Verdict): string {
+export function outcomeOf(result: Verdict): string {
   const { verdict, steps = 0, liveness, failed } = result;
   const terms = result.trackedFields === undefined ? "" : " for all terms";
   if (verdict === "holds") return `holds${terms}${liveness?.almostSurely ? " with probability 1" : ""}`;
@@ -182,10 +188,10 @@ function describeGap(under: readonly Crisis[], scenario: Scenario): string {
   if (under.length === 0) return "never promised";
   const { hazards, times } = circumstances(scenario);
   // With timely timers, only the start can make a scenario asynchronous.
-  const name = (hazard: string): string =>
-    hazard === "asynchrony" && scenario.timing === "timely" ? "a staggered start" : hazard;
+  const name = (fault: string): string =>
+    fault === slowNetwork.name && scenario.timing === "timely" ? "a staggered start" : fault;
   const never = hazards.filter((hazard) => !under.some((crisis) => hasHazard(crisis.hazards, hazard)));
-  if (never.length > 0) return `not promised under ${listed(never.map(name), "or")}`;
+  if (never.length > 0) return `not promised under ${listed(nameHazards(never).map(name), "or")}`;
   const isCovered = under.some((crisis) => hazards.every((hazard) => hasHazard(crisis.hazards, hazard)));
   // Then only the process that may crash is outside the premises.
   if (under.some((crisis) => covers(crisis, { hazards, times })))
@@ -194,7 +200,7 @@ function describeGap(under: readonly Crisis[], scenario: Scenario): string {
       : "not promised if the store stops permanently";
   return isCovered
     ? `promised for one fault, not for ${times}`
-    : `not promised under ${listed(hazards.map(name))} together`;
+    : `not promised under ${listed(nameHazards(hazards).map(name))} together`;
 }
 
 function describeExample(example: Verdict, decision: Decision): string {

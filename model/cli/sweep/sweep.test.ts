@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { entriesOfTheMatrix, sweepOf } from "../commands/matrix/matrix-runs.ts";
 import { withoutPasswords } from "../process/passwords.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/one-scenario.ts";
 import { packed, unpacked } from "./jobs.ts";
 import { addressOf } from "./redis.ts";
 

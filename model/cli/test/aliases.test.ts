@@ -10,7 +10,7 @@ import { algorithmAliases, crisisAliases, shortenTitle } from "../../output/text
 import { plainName } from "../../output/text/words.ts";
 import { withOfficialNames } from "../options/official-names.ts";
 import { commands } from "../run.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-aliases-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import MarkdownIt from "markdown-it";
 import { afterAll, describe, expect, test } from "vitest";
 import { type Sketch, writeToy } from "../../tracker/test/toys.ts";
-import { type Checked, type Recording, recorded, recordedAsJson } from "./fixtures/recorder.ts";
+import { type Checked, type Recording, recorded, recordedAsJson } from "./fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-all-terms-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { recorded, recordedAsJson } from "./fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "./fixtures/one-scenario.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "interregnum-bounds-"));
 afterAll(() => rmSync(folder, { recursive: true }));

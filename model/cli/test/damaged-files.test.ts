@@ -9,7 +9,7 @@ import { choosingBy } from "../../checker/index.ts";
 import { readLog } from "../cluster/read-log.ts";
 import { packed } from "../sweep/jobs.ts";
 import { readResult } from "../sweep/read-part.ts";
-import { type Recording, recorded } from "./fixtures/recorder.ts";
+import { type Recording, recorded } from "./fixtures/one-scenario.ts";
 
 const released = join(import.meta.dirname, "../../../.ci/test/stored/released");
 const directory = mkdtempSync(join(tmpdir(), "interregnum-damaged-"));

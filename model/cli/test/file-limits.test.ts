@@ -7,7 +7,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { createMemoryCluster } from "../../../impl/hosts/memory/index.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { formatSize, mostBytes, mostLevels } from "../../output/input/limits.ts";
-import { type Recording, recorded } from "./fixtures/recorder.ts";
+import { type Recording, recorded } from "./fixtures/one-scenario.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const released = join(root, ".ci/test/stored/released");

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded, recordedAsJson } from "./fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "./fixtures/one-scenario.ts";
 import { untracked, write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-left-out-"));

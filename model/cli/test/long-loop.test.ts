@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 import { write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-long-loop-"));

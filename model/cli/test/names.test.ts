@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { always, type Model, send, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
 import { escapeCommands } from "../process/terminal.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 import { interregnum, withFile } from "./fixtures/program.ts";
-import { recorded } from "./fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-names-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { recorded, recordedAsJson } from "./fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "./fixtures/one-scenario.ts";
 
 /** Runs each command with `--claim` in a text. Returns the claims that they find violated. */
 async function followCommands(text: string): Promise<readonly string[]> {

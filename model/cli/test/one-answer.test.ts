@@ -82,7 +82,8 @@ describe("A second timeout, which only a longer fault reaches,", () => {
       if (type === "receive") return [{ ...state, silent: 0 }];
       return [{ ...state, leads: state.leads || state.silent >= 2, silent: Math.min(12, state.silent + 1) }, setTimer("beat")];
     },`;
-  const source = write('always("nobody is given up", ({ processes }) => processes[1].state.silent < 12)', protocol);
+  const claim = 'always("nobody is given up", ({ processes }) => processes[1].state.silent < 12)';
+  const source = write(`${claim}, oneLeadsForGood([])`, protocol);
 
   for (const [crisis, option] of [
     ["paused-process", "missed-ticks"],
@@ -91,7 +92,7 @@ describe("A second timeout, which only a longer fault reaches,", () => {
   ]) {
     test(`fails every command under ${crisis}`, { tags: option === "missed-ticks" ? ["gate"] : [] }, async () => {
       const question = `${save("second", source)} --nodes 2 --crisis ${crisis}`;
-      for (const command of ["check", "matrix"]) {
+      for (const command of ["check --claimed", "matrix"]) {
         expect(await run(`${command} ${question}`)).toMatchObject({ status: 1 });
         expect(await run(`${command} ${question} --${option} 5`)).toMatchObject({ status: 0 });
       }

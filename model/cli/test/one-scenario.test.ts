@@ -13,7 +13,7 @@ import { everyCrisisOptions, readProtocol } from "../options/every-crisis.ts";
 import { parsed } from "../options/options.ts";
 import { scenarioFrom, settingOptions } from "../options/scenario.ts";
 import { checkCommand } from "../report/check-command.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 
 /** The scenario of `check`, `walks` and `explore`. */
 function readScenario(subject: Subject, args: readonly string[]): Scenario {

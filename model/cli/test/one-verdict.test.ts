@@ -8,7 +8,7 @@ import { decide, judge, StepError } from "../../checker/index.ts";
 import { checkAllStates } from "../../testing/index.ts";
 import { loadModel } from "../load/load.ts";
 import { crisisOf } from "../options/scenario.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 import { type SmallModel, smallModels } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-verdict-"));

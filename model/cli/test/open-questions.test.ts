@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 import { write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-open-"));
@@ -54,9 +54,9 @@ describe("An election in which nobody ever leads", () => {
     expect(text).toMatch(/calm .*stuck/);
   });
 
-  test("has both columns with a claim of its own", async () => {
+  test("counts as no election if it has only claims of its own, and the report says so", async () => {
     const { text } = await run("matrix", write(`always("fine", () => true)`, nobody), "--crisis calm");
-    expect(text).toMatch(/calm .*stuck/);
+    expect(text).toContain("No process ever leads, so there are no columns for leaders and recovery.");
   });
 
   test("names a claim that no row counts", async () => {

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { type Recording, recorded } from "./fixtures/recorder.ts";
+import { type Recording, recorded } from "./fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-requests-"));
 afterAll(() => rmSync(directory, { recursive: true }));

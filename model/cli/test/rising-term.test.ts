@@ -12,7 +12,7 @@ import { entriesFor } from "../../matrix/any-protocol.ts";
 import { foundIn, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
 import { breachCommandOf } from "../report/found.ts";
 import model from "./fixtures/lonely-candidate.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "interregnum-rising-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -11,7 +11,7 @@ import { columns } from "../../output/text/layout.ts";
 import { fitToStream, isForPrograms, plainly, type Terminal } from "../process/terminal.ts";
 import { grid } from "../report/grid.ts";
 import { commands } from "../run.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-screen-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { checkAllStates } from "../../testing/check-states.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 import { untracked, write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-status-"));

@@ -12,7 +12,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { withWitnesses } from "../../checker/index.ts";
 import { claimAliases } from "../../output/text/aliases.ts";
 import { findClaims } from "../../output/text/claim-names.ts";
-import { recorded } from "./fixtures/recorder.ts";
+import { recorded } from "./fixtures/one-scenario.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-titles-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -8,7 +8,7 @@ export function optionOf(field: string): string {
   return field.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** The options for all differences between a scenario and the calm one. */
+/** The options for a scenario. They name its faults or that it has none, since a plain `check` tries all promised ones. */
 export function scenarioAsTyped(scenario: Scenario): readonly string[] {
   const { bounds, links, failingLinks: _, ...fields } = scenario;
   // Failing links have no option of their own. Their crisis allows one of them.
@@ -18,5 +18,8 @@ export function scenarioAsTyped(scenario: Scenario): readonly string[] {
     .filter(([name, value]) => usual[name as keyof Scenario] !== value)
     .map(([name, value]) => `--${optionOf(name)} ${value}`);
   const linked = links === null ? [] : [`--links ${linksAsTyped(links)}`];
-  return [...crisis, ...options, ...linked, ...Object.entries(bounds).map(([name, most]) => `--bound ${name}=${most}`)];
+  const named = [...crisis, ...options, ...linked];
+  const isCalm = named.every((option) => /^--(nodes|requests) /.test(option));
+  const limits = Object.entries(bounds).map(([name, most]) => `--bound ${name}=${most}`);
+  return [...(isCalm ? ["--crisis calm"] : []), ...named, ...limits];
 }

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { complaintsAbout } from "../../../.ci/test/compiled.ts";
 import { atHome } from "../../../docs/test/snippets.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../../cli/test/fixtures/recorder.ts";
+import { recorded } from "../../cli/test/fixtures/one-scenario.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** A directory in the repository, where the package and the tools are found. */

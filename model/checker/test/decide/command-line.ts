@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { vi } from "vitest";
 import type { Model } from "../../../../spec/model.ts";
-import { type Checked, recordedAsJson } from "../../../cli/test/fixtures/recorder.ts";
+import { type Checked, recordedAsJson } from "../../../cli/test/fixtures/one-scenario.ts";
 import { calmScenario, type Scenario } from "../../index.ts";
 
 /** Checks a model as a user's file. The file gets the model from a global variable, so its functions stay shared. */

@@ -35,6 +35,7 @@ import {
 } from "../../../matrix/marks.ts";
 import { describeLongRun, nameVerdict } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
+import { nameFaultsOfRun } from "../../../output/text/needed-faults.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import { type Folding, foldedLines } from "../../../output/trace/fold/folded-lines.ts";
@@ -43,7 +44,6 @@ import { breachInWords } from "../../options/fairness.ts";
 import { selectClaim, writeFairness } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
 import { describeIsolatedLeaders, holdsWithinChosenBounds } from "../../report/left-out.ts";
-import { nameFaultsOfRun } from "../../report/needed-faults.ts";
 import { markOpen } from "../../report/own-claims.ts";
 
 /** Where a cell stands, and what was explored for it. */

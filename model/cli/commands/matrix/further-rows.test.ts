@@ -45,7 +45,7 @@ test("The first violated promise comes before all rows, with a command that show
   const options = "--safe --bound state.term=2 --crisis calm --crisis crash-and-partition";
   const { status, out } = await matrix(writeLease("a restart forgets the promise"), options);
   expect(status).toBe(1);
-  expect(out).toMatch(/^✗ Under crash, restart and partition.*\ncalm .*\ncrash and partition [^\n]*✗/s);
+  expect(out).toMatch(/^✗ Under crash and return, and partition.*\ncalm .*\ncrash and partition [^\n]*✗/s);
   const shown = await interregnum(/^npx interregnum (.*)/m.exec(out)![1]!.split(" "));
   expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 32 steps") });
 });
@@ -55,7 +55,7 @@ describe("A small protocol", { tags: "gate" }, () => {
   const right = write(alone);
   const failsWithFour = write(alone, "init: ({ self }) => ({ leads: self % 3 === 1, term: 0 }),");
   const refusesFour = write(
-    alone,
+    `${alone}, oneLeadsForGood([])`,
     'step({ self }, state) { if (self > 3) throw new Error("only three"); return [state]; },',
   );
   const writeLinked = (under: string): string =>

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { recorded } from "../../test/fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/one-scenario.ts";
 import { untracked, write } from "../../test/small-models.ts";
 import type { CellRecord } from "./cells.ts";
 

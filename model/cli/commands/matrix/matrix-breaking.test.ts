@@ -7,7 +7,7 @@ import { listRuns, readPoints } from "../../../matrix/breaking/recorded.ts";
 import { plainName } from "../../../output/text/words.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { writeCommand } from "../../report/breaking-points.ts";
-import { recorded } from "../../test/fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/one-scenario.ts";
 
 const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../test/fixtures") };
 

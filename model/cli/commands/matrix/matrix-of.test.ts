@@ -40,7 +40,9 @@ describe("the matrix of one protocol", () => {
     expect(out.match(/^npx .*/gm)).toEqual([
       expect.stringContaining("--crisis calm --nodes 2 --claim at-most-one-leads"),
     ]);
-    expect(out.slice(out.indexOf("\n\n")).split("\n").length).toBeLessThanOrEqual(20);
+    const implied = /^✗ “(epochs tell leaders apart|eventually one leader stays)”[^.]*\.\n/gm;
+    expect(out.match(implied)).toHaveLength(2);
+    expect(out.slice(out.indexOf("\n\n")).replaceAll(implied, "").split("\n").length).toBeLessThanOrEqual(20);
     const { notes } = JSON.parse((await recorded([...args, "--json"], surroundings)).out);
     expect(notes).toContainEqual(expect.stringContaining("--breaking-points"));
   });

@@ -1,13 +1,17 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
+import type { Claim } from "../../../../spec/claim.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
-import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
+import { entriesFor } from "../../../matrix/any-protocol.ts";
+import { isElection } from "../../../matrix/election.ts";
 import type { Question } from "../../../matrix/findings.ts";
+import { listImpliedOf } from "../../load/implied.ts";
 import { type Subject, subjectOf } from "../../load/subject.ts";
 import type { Context } from "../../options/command.ts";
 import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../../options/every-crisis.ts";
 import type { Given } from "../../options/options.ts";
+import { watched } from "../../process/progress.ts";
 import { entriesOfTheMatrix, type Loadable } from "./matrix-runs.ts";
 import { canLoadAgain } from "./matrix-source.ts";
 
@@ -29,6 +33,8 @@ interface OneProtocol {
   readonly entries: readonly Entry[];
   readonly loadable?: Loadable | undefined;
   readonly question: Question;
+  /** What it promises as an election, beside its claims. */
+  readonly implied?: readonly Claim[];
   /** The time limit for one call of a user's function, in seconds. */
   readonly mostSeconds?: number;
 }
@@ -63,15 +69,19 @@ export async function protocolFrom(
     async (signal) => readAs("matrix", () => entriesFor(protocol, true, signal)),
     mostSeconds,
   );
-  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => isElection(protocol, signal);
-  const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
+  const setting = { ...protocol, requests: protocol.changes?.requests };
+  const elects = await context.terminal.interruptible(
+    (signal) => watched(isElection(setting, { signal }), context.terminal),
+    mostSeconds,
+  );
   const source = { argument, directory: context.terminal.directory, given };
   const loadable = canLoadAgain(subject) ? { source, entries } : undefined;
   return {
     subject,
     entries,
     loadable,
-    question: { ...question, recovery },
+    question: { ...question, recovery: question.recovery && elects },
+    implied: elects ? listImpliedOf(subject) : [],
     ...(subject.isBuiltIn ? {} : { mostSeconds }),
   };
 }

@@ -11,6 +11,7 @@ import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
 import { translateParts } from "./earlier-parts.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
 import { announce } from "./first-violation.ts";
+import { addImplied } from "./implied.ts";
 import { readCall } from "./matrix-call.ts";
 import { asJson, rowsFor } from "./matrix-json.ts";
 import { writeMatrixJunit } from "./matrix-junit.ts";
@@ -33,7 +34,8 @@ export async function runOne(
   context: Context,
 ): Promise<ExitStatus> {
   const { noticed: terminal, wasInterrupted } = noticingInterruption(context.terminal);
-  const { subject, question, entries, ...rest } = await protocolFrom(argument, given, { ...context, terminal }, true);
+  const protocol = await protocolFrom(argument, given, { ...context, terminal }, true);
+  const { subject, question, entries, implied = [], ...rest } = protocol;
   const call = readCall(argument, given);
   let expectation: Expectation | undefined;
   if (given.expect !== undefined) {
@@ -63,7 +65,8 @@ export async function runOne(
   const report = (gathered: readonly Gathered[], seconds: number): ExitStatus => {
     for (const { entry, answer } of gathered)
       if (answer.early) onBroken({ ...answer.early, crisis: entry.crisis! }, true);
-    all = foundIn(gathered);
+    // An expected table compares the cells that answer the implied promises.
+    all = foundIn(gathered).map((found) => (expectation === undefined ? addImplied(found, implied) : found));
     refused = listRefusedCells(gathered);
     reported = gathered;
     if (hasTable) table.end(gathered);

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { recorded } from "../../test/fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/one-scenario.ts";
 import { untracked, write } from "../../test/small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-result-"));
@@ -26,21 +26,23 @@ async function report(source: string, options: string): Promise<readonly string[
 const alone = "atMostOneLeads(everythingBut())";
 /** Each event sends a message to every process, so that no search ends. */
 const echoes = `step: ({ processes }, state) => [state, ...processes.map((to) => send(to, "echo"))],`;
+const noFailover = "oneLeadsForGood([])";
 const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
   [
     /^Passed .*: it can get stuck under leader crash\. No promise is broken\. That covers .* Only promises count .* --expect/,
-    write(alone),
+    write(`${alone}, ${noFailover}`),
     twoRows,
   ],
+  [/^Failed .* 1 promise is broken under leader crash; it can get stuck/, write(alone), twoRows],
   [
     /^Passed \(exit status 0\): no promise is broken\. That covers 3 processes under the faults of these 2 rows\.$/,
     write(alone),
     `${twoRows} --safe`,
   ],
   [
-    /^Failed .* under calm, leader crash; two leaders .* in every row\./,
+    /^Failed .* 2 promises are broken; two leaders .* in every row\./,
     write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
     `${twoRows} --crisis partition --safe`,
   ],
@@ -51,7 +53,7 @@ test.each([
     "--crisis calm --crisis partition --safe --max-states 2",
   ],
   [
-    /^Failed .* 1 promise is broken under four nodes; two leaders/,
+    /^Failed .* 2 promises are broken; two leaders .* under four nodes\./,
     write(alone, "init: ({ self }) => ({ leads: self % 3 === 1, term: 0 }),"),
     "--crisis calm --crisis four-nodes --safe",
   ],
@@ -108,13 +110,16 @@ const handover = `step: ({ self }, state, { type }) =>
 
 test("a deadlock outside the premises is the first sentence, and the next step leads to its mildest fault", async () => {
   const rows = "--crisis calm --crisis partition --crisis lost-message";
-  const paragraphs = await report(write("atMostOneLeads()", handover), rows);
+  const paragraphs = await report(write(`atMostOneLeads(), ${noFailover}`, handover), rows);
   expect(paragraphs.at(-2)).toMatch(/^Passed \(exit status 0\): it can get stuck under [^.]*lost message/);
   expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
 });
 
 test("without named rows, the next step is not --update while a row is stuck", async () => {
-  const paragraphs = await report(write("atMostOneLeads()", handover), "--nodes 2 --crashes 0 --max-states 2000");
+  const paragraphs = await report(
+    write(`atMostOneLeads(), ${noFailover}`, handover),
+    "--nodes 2 --crashes 0 --max-states 2000",
+  );
   expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
 });
 

@@ -4,11 +4,11 @@ import { type Entry, hasItsFault, hasPartOfItsFault, isSearched, isVariant } fro
 import type { Reason } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isBrokenPromise, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
+import { describeNeededFaults } from "../../../output/text/needed-faults.ts";
 import { reasonsInWords } from "../../../output/text/reasons.ts";
 import { capitalize, counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
-import { describeNeededFaults } from "../../report/needed-faults.ts";
 import { labelResult } from "../../report/status.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
 import { type BrokenPromise, type Cell, listCells, nameFaults } from "./cells.ts";

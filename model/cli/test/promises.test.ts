@@ -1,0 +1,164 @@
+/** A plain `check` tries all that a model promises. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { registry } from "../../catalogue/registry.ts";
+import type { PromiseDecision } from "../../promises/summary.ts";
+import { writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
+import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-promises-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+let files = 0;
+
+function save(source: string): string {
+  const file = `./model-${files++}.mjs`;
+  writeFileSync(join(directory, file), source);
+  return file;
+}
+
+/** The output is joined into one line. */
+async function run(command: string, source: string, ...options: string[]): Promise<{ status: number; text: string }> {
+  const { status, out, err } = await recorded([command, save(source), ...options], { directory });
+  return { status, text: `${out} ${err}`.replaceAll(/\s+/g, " ") };
+}
+
+type Result = Checked & PromiseDecision & { readonly implied: readonly string[] };
+
+async function decide(source: string, ...options: string[]): Promise<Result> {
+  return (await recordedAsJson(["check", save(source), ...options], { directory })) as Result;
+}
+
+const ownClaim = `always("fine", () => true)`;
+const recovery = "one leads for good";
+
+describe("Every election promises", () => {
+  test("no split brain without faults, and the report shows the line that withdraws that", async () => {
+    const { status, text } = await run("check", writeSingleVote(1, `${ownClaim}, oneLeadsForGood([])`));
+    expect(status).toBe(1);
+    expect(text).toContain("is violated without faults: two processes can lead, and no epoch tells them apart");
+    expect(text).toContain("add this to its claims: epochsTellLeadersApart([]),");
+  });
+
+  test("no deadlock, in check and in matrix", async () => {
+    const source = writeSingleVote(2, "atMostOneLeads()");
+    const { status, text } = await run("check", source);
+    expect(status).toBe(1);
+    expect(text).toMatch(/“eventually one leader stays” is violated without faults.*deadlock/);
+    expect(text).toContain("add this to its claims: oneLeadsForGood([]),");
+    expect((await run("matrix", source, "--crisis", "calm")).status).toBe(1);
+  });
+
+  test("a failover, and the line of the report makes the check pass", async () => {
+    const { status, text } = await run("check", writeMonarchy(ownClaim));
+    expect(status).toBe(1);
+    const line = /add this to its claims: (\S+),/.exec(text)![1];
+    expect(line).toBe("oneLeadsForGood([calm])");
+    const result = await decide(writeMonarchy(`${ownClaim}, ${line}`));
+    expect(result).toMatchObject({ status: 0, implied: ["epochs tell leaders apart"] });
+    expect(result.promises.filter(({ claim }) => claim === recovery).map(({ crisis }) => crisis)).toEqual(["calm"]);
+  });
+
+  test("the same with oneLeadsForGood(), and nothing with no premises", async () => {
+    expect((await decide(writeMonarchy("oneLeadsForGood()"))).byClaim[recovery]?.verdict).toBe("violated");
+    const result = await decide(writeMonarchy("oneLeadsForGood([])"));
+    expect([result.status, result.byClaim[recovery]]).toEqual([0, undefined]);
+  });
+
+  test("nothing in a scenario that the user names", async () => {
+    for (const options of [
+      ["--crisis", "calm"],
+      ["--crashes", "1"],
+      ["--strategy", "breadth"],
+    ])
+      expect((await run("check", writeMonarchy(ownClaim), ...options)).status).toBe(0);
+  });
+});
+
+test("A model without leaders is an election only if it has no claims of its own", async () => {
+  expect(await decide(writeMonarchy(ownClaim, { hasLeader: false }))).toMatchObject({ status: 0, implied: [] });
+  expect((await decide(writeMonarchy("atMostOneLeads()", { hasLeader: false }))).status).toBe(1);
+  expect((await decide(writeMonarchy("", { hasLeader: false }))).status).toBe(1);
+});
+
+test("A built-in algorithm has only its own promises, although it has no failover", { tags: "long" }, async () => {
+  const result = await recordedAsJson(["check", "chang-roberts"], { algorithms: registry });
+  expect(result).toMatchObject({ status: 0, implied: [] });
+});
+
+test("Ctrl-C gives no pass", async () => {
+  const interruptible = <T>(work: (signal: { aborted: boolean }) => Promise<T>): Promise<T> => work({ aborted: true });
+  const source = writeMonarchy(`${ownClaim}, oneLeadsForGood([calm])`);
+  for (const options of [[], ["--smoke"]])
+    expect((await recorded(["check", save(source), ...options], { directory, interruptible })).status).not.toBe(0);
+});
+
+describe("An election by majority", { tags: ["long", "gate"] }, () => {
+  test("passes under each promised fault", async () => {
+    const { status, promises } = await decide(writeMajority());
+    expect(status).toBe(0);
+    expect(promises.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
+    expect(promises.filter(({ claim }) => claim === recovery)).toHaveLength(8);
+    expect(promises.filter(({ claim, isForAll }) => claim === "one leader per epoch" && isForAll)).toHaveLength(13);
+  });
+
+  const forgetful = writeMajority({ durable: "{ term: state.term }" });
+
+  test("fails if it forgets its vote, and the trace of that run can be replayed", async () => {
+    const file = save(forgetful);
+    const trace = join(directory, "forgetful.json");
+    const { status, out } = await recorded(["check", file, "--trace", "json", "--trace-out", trace], { directory });
+    expect(status).toBe(1);
+    expect(out.replaceAll(/\s+/g, " ")).toContain("“one leader per epoch” is violated under crash and return.");
+    expect(await recorded(["replay", trace, "--model", file], { directory })).toMatchObject({ status: 0, err: "" });
+  });
+
+  test("does not fail for that, if it is not promised to survive a restart", async () => {
+    const claims = `oneLeaderPerEpoch(everythingBut("crash-and-return", "amnesia", "lost-write")), oneLeadsForGood([calm])`;
+    const { status } = await decide(writeMajority({ durable: "{ term: state.term }", claims }), "--smoke");
+    expect(status).toBe(0);
+  });
+
+  test("fails if two votes are enough, unless it is only for three processes", async () => {
+    const source = writeMajority({ isEnough: "votes.length >= 2", claims: "oneLeaderPerEpoch(), oneLeadsForGood([])" });
+    const { status, text } = await run("check", source);
+    expect(status).toBe(1);
+    expect(text).toMatch(/with [45] processes\. If the protocol is only meant for 3 processes, add --nodes 3\./);
+    expect((await run("check", source, "--nodes", "3")).status).toBe(0);
+  });
+
+  test("fails if a duplicated vote counts twice, which three processes cannot show", async () => {
+    const source = writeMajority({
+      votes: "[...now.votes, from].sort()",
+      claims: "oneLeaderPerEpoch(), oneLeadsForGood([])",
+    });
+    const { status, scenario } = await decide(source);
+    expect(status).toBe(1);
+    expect(scenario.nodes).toBeGreaterThan(3);
+  });
+
+  test("gets no check mark within a bound that has no room for a failover", async () => {
+    const source = writeMajority({ claims: "oneLeadsForGood([])" }).replace(
+      "claims:",
+      "bounds: { term: ({ term }) => term }, claims:",
+    );
+    const { status, text } = await run("check", source, "--bound", "term=1", "--claim", "one-leader-per-epoch");
+    expect(status).toBe(3);
+    expect(text).not.toMatch(/✓[^✓]*: undecided/);
+    expect(text).toMatch(/without your bounds: npx interregnum check \S+ --claim one-leader-per-epoch $/);
+  });
+
+  test("fails if nobody stands after all have restarted", async () => {
+    const { status, byClaim } = await decide(writeMajority({ start: "state.term === 0 ? [wait] : []" }));
+    expect([status, byClaim[recovery]?.verdict]).toEqual([1, "violated"]);
+  });
+
+  test("stays open with a growing log, and --smoke accepts that", async () => {
+    const source = writeMajority({ beat: "{ ...state, log: [...(state.log ?? []), 0] }" });
+    const { status, text } = await run("check", source, "--max-states", "2000");
+    expect(status).toBe(3);
+    expect(text).toMatch(/“eventually one leader stays”[^.]* not decided\..* To accept that in CI, add --smoke\./);
+    expect((await run("check", source, "--max-states", "2000", "--smoke")).status).toBe(0);
+  });
+});
