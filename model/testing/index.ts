@@ -30,7 +30,7 @@ export type { Draw, Walk } from "../scheduler/search/walks.ts";
 export { type AsJson, arbitraryRuns, type RunArbitrary, typedRuns } from "./arbitrary.ts";
 export { type CheckPortOptions, checkPort } from "./check-port.ts";
 export { type CheckRunsOptions, checkRuns } from "./check-runs.ts";
-export { type CheckAllStatesOptions, checkAllStates } from "./check-states.ts";
+export { type CheckAllStatesOptions, type CheckFileOptions, checkAllStates } from "./check-states.ts";
 export type { Faults, ModelOptions } from "./options.ts";
 export type { Run, RunOptions } from "./run.ts";
 export type { RunsReport } from "./tally.ts";
