@@ -54,7 +54,7 @@ test("The guide and the worked example work from the first command to the last",
   // The page names the one row without a verdict.
   expect(aboutClaims.match(/^\|.*undecided.*/gm)).toEqual(["| late messages | undecided |"]);
   expect(aboutClaims).toContain("| 1 partition, all terms |");
-  expect(versions.size).toBe(5);
+  expect(versions.size).toBe(4);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
   expect(complaintsAbout(written(snippets, "check-a-protocol"))).toEqual([]);
 });
@@ -91,4 +91,19 @@ test("The file of `new`, which points to the guide, compiles and has its bug", {
   expect(checked.out).toContain("✗ at most one leads: violated in 3 steps");
   const code = readFileSync(join(directory, "first.ts"), "utf8");
   expect(complaintsAbout(written([{ where: "first", code }], "new"))).toEqual([]);
+});
+
+// These commands write a file, so `.ci/commands.js` cannot run them in the clone.
+test("The README's checks of a file print what it shows", { tags: ["long", "gate"] }, async () => {
+  const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
+  const examples = [...readme.matchAll(/^```text\n(npx interregnum new .*?)\n```\n\n```text\n(.*?)\n```/gms)];
+  expect(examples.length).toBe(2);
+  for (const [, commands, shown] of examples) {
+    const context = { algorithms: registry, directory: mkdtempSync(join(directory, "readme-")) };
+    const [created, checked] = commands!.split("\n").map((line) => line.split(" ").slice(2));
+    await recorded(created!, context);
+    const { status, out } = await recorded(checked!, context);
+    expect(`${out}\n`).toMatch(makePattern(shown!, false));
+    expect(shown).toContain(`(exit status ${status})`);
+  }
 });

@@ -1,18 +1,14 @@
 /** The figures in README.md are those that are pinned and recorded. */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
 import { round } from "../../model/bench/checker/page.ts";
 import { readRecord } from "../../model/bench/checker/record.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
 import { findProvedClaim } from "../../model/catalogue/proved.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { interregnum } from "../../model/cli/test/fixtures/program.ts";
-import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { findStaggeredEntry } from "../../model/matrix/staggered.ts";
 import { withPart } from "../generator/parts.ts";
-import { makePattern } from "./walkthrough.ts";
 
 const read = (file: string): string => readFileSync(new URL(file, import.meta.url), "utf8");
 const readme = read("../../README.md");
@@ -58,18 +54,6 @@ test("The invariant, its line, the change and the story are those of Raft's page
   const quoted = [...section.matchAll(/^(?:> |(?=[-+] ))(.+)$/gm)].map(([, line]) => line!);
   expect(quoted).toHaveLength(4);
   for (const line of quoted) expect(page).toContain(line);
-});
-
-// These commands write a file, so `.ci/commands.js` cannot run them in the clone.
-test("A copy of Raft gets the yes that it shows", { tags: ["long", "gate"] }, async () => {
-  const [, commands, shown] = /```text\n(npx interregnum new .*?)\n```\n\n```text\n(.*?)\n```/s.exec(readme)!;
-  const directory = mkdtempSync(join(tmpdir(), "interregnum-readme-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const [copy, check] = commands!.split("\n").map((line) => line.split(" ").slice(2));
-  await recorded(copy!, { algorithms: registry, directory });
-  const { status, out } = await recorded(check!, { algorithms: registry, directory });
-  expect(status).toBe(0);
-  expect(`${out}\n`).toMatch(makePattern(shown!, false));
 });
 
 test("It gives the number of algorithms", () => {

@@ -8,9 +8,13 @@ const pages = files.filter((file) => /^(README|docs\/.*)\.md$/.test(file));
 /** The course for students has no program of its own. Its test checks its shape. */
 const guides = pages.filter((page) => page.startsWith("docs/guides/") && !page.endsWith("/learn-leader-election.md"));
 
+const stepsOfProgram = ["The program", "Run it", "Try a fault"];
+const stepsOfCheck = ["Write it", "Check it", "Read the run", "Correct it", "Check it again", "Put it into CI"];
+
 test.each(guides)("%s has the parts of a guide", (page) => {
   const text = contents.get(page)!;
-  expect(text.match(/(?<=^## ).*/gm)).toEqual(["The program", "Run it", "Try a fault", "Usual options", "Next"]);
+  const steps = page.endsWith("/check-a-protocol.md") ? stepsOfCheck : stepsOfProgram;
+  expect(text.match(/(?<=^## ).*/gm)).toEqual([...steps, "Usual options", "Next"]);
   expect(contents.get("README.md")).toContain(`(${page})`);
 });
 
