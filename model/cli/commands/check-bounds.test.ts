@@ -40,9 +40,9 @@ test("a violation beyond the bounds is shown, with bounds that have it", { tags:
 });
 
 test("bounds rise if no leader can be replaced within them", { tags: "long" }, async () => {
-  const line = "raft --nodes 2 --crisis slow-network --claim one-vote-per-term";
+  const line = "raft-production --nodes 2 --crisis slow-network --claim leaders-were-elected-by-voters --requests 0";
   const { text, status } = await checking(line, { term: 1 });
-  expect(text).toContain("✓ one vote per term: holds within bounds");
+  expect(text).toContain("✓ leaders were elected by voters: holds within bounds");
   expect(text).toContain("Every state with term ≤ 2 was explored.");
   expect(status).toBe(0);
 });

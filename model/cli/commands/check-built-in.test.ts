@@ -95,9 +95,11 @@ test("Two leaders after a restart need the bounds of the page, and break no prom
 });
 
 test("A claim whose witness lies beyond the default bounds gets the bounds of the page", { tags: "long" }, async () => {
-  const { status, text } = await report("raft-production --crisis slow-network --claim one-vote-per-term --requests 0");
+  const { status, text } = await report(
+    "raft-production --crisis slow-network --claim leaders-were-elected-by-voters --requests 0",
+  );
   expect(status).toBe(0);
-  expect(text).toContain("one vote per term: holds within bounds");
+  expect(text).toContain("leaders were elected by voters: holds within bounds");
   expect(text).toContain("Every state with term ≤ 2 and depth ≤ 10 is covered.");
 });
 
