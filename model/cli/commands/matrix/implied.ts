@@ -20,7 +20,7 @@ export function addImplied(found: CellResult, implied: readonly Claim[]): CellRe
   const lacking = promised.flatMap((claim) => findLack(found, claim) ?? []);
   if (lacking.length === 0) return found;
   const model = entry.own ?? changed(entry.model, { claims: [] });
-  const claims = withClaims(model, [...promised, ...recoveryClaims()]);
+  const claims = withClaims(changed(model, { claims: withClaims(model, promised) }), recoveryClaims());
   return {
     ...found,
     entry: { ...entry, own: changed(model, { claims }) },

@@ -100,7 +100,7 @@ function listDecisions(all: readonly CellResult[]): readonly Decision[] {
 }
 
 const openRecovery =
-  "Recovery changes the exit status only with --expect. To demand a verdict, run check with --recovers; for more effort here, raise --max-states.";
+  "Recovery changes the exit status only where it is promised, or with --expect. To demand a verdict, run check with --recovers; for more effort here, raise --max-states.";
 
 /** What the searches left out. A recorded row makes no requests, and changed options may rule out a crisis. */
 function describeLeftOut(all: readonly CellResult[]): readonly string[] {
