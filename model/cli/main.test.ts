@@ -156,11 +156,12 @@ test("what a file prints does not mix with the result", { tags: "long" }, async 
 test("a first step that never returns can be ended with Ctrl-C", { tags: "long" }, async () => {
   const text = `${quiet} protocol.step = () => { console.log("begun"); for (;;); };`;
   await withFile("hang.mjs", text, async (file) => {
-    const { status } = await interregnum(["check", file], (child) => {
-      child.stderr?.once("data", () => child.kill("SIGINT"));
-    });
+    const interrupt = (...options: string[]) =>
+      interregnum(["check", file, ...options], (child) => child.stderr?.once("data", () => child.kill("SIGINT")));
     // The signal ended the program, so there is no exit status.
-    expect(status).toBeNull();
+    expect((await interrupt("--crisis", "calm")).status).toBeNull();
+    // A plain check may have begun to handle the signal.
+    expect([null, 3]).toContain((await interrupt()).status);
   });
 });
 

@@ -30,7 +30,7 @@ import { createElector, type Elector } from "../../../impl/hosts/node/index.ts";
 import { pageWith } from "../../../impl/hosts/test/page.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
-import type { Exploration } from "../../../model/checker/index.ts";
+import type { Decision, Exploration } from "../../../model/checker/index.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { recorded } from "../../../model/cli/test/fixtures/one-scenario.ts";
 import { nameAmong } from "../../../model/output/text/claims.ts";
@@ -160,13 +160,14 @@ test.each([
   async (name, options, states) => {
     const check = ["check", "raft", "--nodes", "2", ...options.split(" ")];
     const resume = ["--resume", join(released, `${name}.checkpoint`)];
-    const unbroken = (await jsonOf(...check)) as Exploration;
+    const unbroken = (await jsonOf(...check)) as Decision;
     expect(unbroken.stopped).toBeNull();
     expect(unbroken.states).toBeGreaterThan(states);
     // Version 0.1.0-79de08a asked one claim more often, and its checkpoint has the cells on which it checked the
     // reductions then.
     const cells = unbroken.cells + (name === "orbits" ? 2 : 0);
-    expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, seconds: expect.any(Number) });
+    const verdicts = unbroken.verdicts.map((one) => ({ ...one, evidence: { ...one.evidence, cells } }));
+    expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, verdicts, seconds: expect.any(Number) });
     // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
     const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
     expect(stopped.depth).toBeGreaterThan(5);

@@ -45,9 +45,9 @@ test("The page of the guide's protocol explains each claim, and its command find
 
     | promise | statement | assumes | evidence |
     | --- | --- | --- | --- |
-    | [Leaders are chosen](#leaders-are-chosen) | Only the process that the judge has chosen leads. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
-    | [Mutual exclusion: at most one leads](#at-most-one-leads) | At most one process leads at any time. | No disk loss or lost write. | Checked without bounds in 16 scenarios. |
-    | [Recovery (checked, not promised)](#recovery-from-faults) | After the last fault, one process leads permanently. | Only one of: no faults, duplicated message, reordered messages, asynchronous network, paused process, fast clock, partial partition, late messages, four nodes. Then timely messages. | Checked in 9 scenarios. **Stuck** under crash-stop, crash-recovery and 7 more. |
+    | [Leaders are chosen](#leaders-are-chosen) | Only the process that the judge has chosen leads. | No amnesia or lost write. | Checked without bounds in 16 scenarios. |
+    | [Mutual exclusion: at most one leads](#at-most-one-leads) | At most one process leads at any time. | No amnesia or lost write. | Checked without bounds in 16 scenarios. |
+    | [Recovery (checked, not promised)](#recovery-from-faults) | After the last fault, one process leads permanently. | Only one of: calm, duplicated message, reordered messages, slow network, paused process, fast clock, missing link, late messages, four nodes. Then timely messages. | Checked in 9 scenarios. **Stuck** under leader crash, crash and return and 7 more. |
 
     A *promise* is a property (*claim*) that is guaranteed under its assumptions (*premises*). Where a safety promise only rules out some faults, all others may occur in any number. *Checked* means that the model checker tried every order of events in [18 small scenarios](#results) with 3 or 4 processes. *Within bounds* means that it left out some runs, such as long ones: see [what was explored](#what-was-explored).
 
@@ -89,7 +89,7 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
   const [, opening] = page.split(/^## /m);
-  expect(opening).toContain("| Any faults may occur. | **Violated** under disk loss and lost write. |");
+  expect(opening).toContain("| Any faults may occur. | **Violated** under amnesia and lost write. |");
   expect(opening).toMatch(/Disk loss.*\*\*Violated although promised:\*\* \[leaders are chosen\]/);
   expect(page).toContain(", **within its premises**, a shortest counterexample");
   const limited = await document("limited", guide, "--max-states", "2");

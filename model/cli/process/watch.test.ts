@@ -33,8 +33,8 @@ test("with --watch, the check is repeated when an imported file is saved, until 
         } else child.kill("SIGINT");
       });
     });
-    // The status is that of the last check, which has no claim to test.
-    expect(ended).toMatchObject({ status: 3, out: expect.stringMatching(/^first[\s\S]*^second/m) as string });
+    // The status is that of the last check, in which nobody ever leads.
+    expect(ended).toMatchObject({ status: 1, out: expect.stringMatching(/^first[\s\S]*^second/m) as string });
     expect(ended.err).toContain("name.ts was saved.");
   });
 });

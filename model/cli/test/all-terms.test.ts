@@ -163,7 +163,7 @@ describe("a request that looks at the size of a term", { tags: "long" }, () => {
   test("gives the cells of `matrix` their ≤", async () => {
     const { out } = await run("matrix", saveResetting(), "--crisis", "calm", "--crisis", "partition");
     expect(out).toMatch(/calm one ≤ .*holds ≤ .*partition fenced ≤ .*holds ≤/);
-    expect(out).not.toContain("for all terms");
+    expect(out).not.toMatch(/(?<!not decided )for all terms/);
     expect(out).toContain(obstacle);
   });
 

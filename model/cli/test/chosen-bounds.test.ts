@@ -13,7 +13,7 @@ const ballots = ["./ballots.ts", "--nodes", "2", "--crisis", "partition"];
 const few = ["--max-states", "2000"];
 
 test("`matrix` names its bound, which `check` takes and confirms", async () => {
-  const { out, status } = await recorded(["matrix", ...ballots, ...few, "--notes"]);
+  const { out, status } = await recorded(["matrix", ...ballots, ...few, "--safe", "--notes"]);
   expect(status).toBe(3);
   expect(out).toMatch(/^partition +\(?fenced ≤.*holds ≤ +seen\.ballot ≤ \d+$/m);
   expect(out).toMatch(/Undecided \(exit status 3\): no broken promise was found\. The checker chose\sthe\sbounds/);

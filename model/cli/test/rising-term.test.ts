@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { type Model, setTimer } from "../../../spec/index.ts";
+import { type Model, oneLeadsForGood, setTimer } from "../../../spec/index.ts";
 import { finish } from "../../checker/explore/explore.ts";
 import { decideAnyEntry } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
@@ -42,7 +42,8 @@ test("with it, the trace is a counterexample that `replay` confirms, and refuses
 
 test("with it, `matrix` says stuck, and its command shows the loop", async () => {
   const file = join(folder, "declared.mjs");
-  vi.stubGlobal("modelOfTheTest", { ...model, epochs: { ...model.epochs, saturation: 2 } });
+  const claims = [...model.claims, oneLeadsForGood([])];
+  vi.stubGlobal("modelOfTheTest", { ...model, claims, epochs: { ...model.epochs, saturation: 2 } });
   onTestFinished(() => void vi.unstubAllGlobals());
   writeFileSync(file, "export default globalThis.modelOfTheTest;");
   const { out } = await recorded(["matrix", file, ...lonely.slice(1), "--requests", "1", "--max-states", "1000"]);

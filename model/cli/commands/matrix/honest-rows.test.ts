@@ -234,7 +234,7 @@ describe("If --crashing spares some processes under a leader crash", () => {
   );
 
   test("the row has its answer if a leader can crash", async () => {
-    expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([0, "one, stuck, holds"]);
+    expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([1, "one, stuck, holds, violated"]);
     expect(await tabulate(`${saveLock({})} --crisis leader-crash --crashing 3`)).toEqual([
       nothingTested,
       "one, recovers",

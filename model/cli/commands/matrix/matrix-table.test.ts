@@ -25,7 +25,12 @@ function createTerminal(processors: number, printed: string[] = []): Terminal {
 
 const { given: typed } = parsed("matrix", everyCrisisOptions, 0, ["--nodes", "2"]);
 const given = { ...typed, "max-states": 2_000, "max-call": undefined, safe: false, json: false };
-const { subject, question, ...job } = await protocolFrom("./hasty.ts", given, {
+const {
+  subject,
+  question,
+  implied: _,
+  ...job
+} = await protocolFrom("./hasty.ts", given, {
   algorithms: registry,
   terminal: createTerminal(1),
 });
