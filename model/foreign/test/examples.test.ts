@@ -85,7 +85,7 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
       bounds: { term: (dump) => (dump as { disk: { term: number } }).disk.term },
       claims: [oneLeaderPerEpoch()],
     };
-    const calm = check(directory, "check ./model.ts --bound term=1 --claim one-leader-per-epoch");
+    const calm = check(directory, "check ./model.ts --crisis calm --bound term=1 --claim one-leader-per-epoch");
     const { states, transitions } = calm;
     expect(exploreNaively(model, calm.scenario)).toMatchObject({ states, transitions });
   });
