@@ -74,7 +74,7 @@ export function summarise(setting: Setting, found: Found): PromiseDecision {
   };
   const promised = model.claims.filter(({ under }) => under.length > 0);
   const verdicts = promised.map((claim) => findWorst(claim, found, promises) ?? leaveUnasked(claim, blank));
-  const isOpen = verdicts.some(({ verdict }) => verdict === "undecided");
+  const isOpen = [...verdicts, ...promises].some(({ verdict }) => !verdict.startsWith("holds"));
   const collect = <Key extends keyof Decision>(key: Key): Partial<Pick<Decision, Key>> => {
     const value = answers.find(({ decision }) => decision[key] !== undefined)?.decision[key];
     return value === undefined ? {} : ({ [key]: value } as Pick<Decision, Key>);
@@ -158,7 +158,9 @@ function findWorst({ name }: Claim, found: Found, promises: readonly FaultResult
   const suspects = found.hunts.flatMap(({ verdicts }) => verdicts).filter(({ claim }) => claim === name);
   const longWalk = first.longWalk ?? suspects.find((one) => one.longWalk)?.longWalk;
   const isWhole = promises.every(({ claim, verdict }) => claim !== name || verdict !== "not searched");
-  const worst = first.verdict === "undecided" ? first : isWhole ? joinYeses(first, results) : leaveUndecided(first);
+  // A bound that leaves no room has ended its questions, and stays the reason for the result.
+  const isOpen = first.verdict === "undecided" || answers.some(({ decision }) => isOpenIn(decision, name));
+  const worst = isOpen ? first : isWhole ? joinYeses(first, results) : leaveUndecided(first);
   return { ...worst, ...(longWalk && { longWalk }) };
 }
 
