@@ -71,6 +71,12 @@ export interface Need<V extends Vocabulary = Vocabulary> {
    * @internal
    */
   readonly isCondition?: true;
+  /**
+   * Parameters for three or more processes that meet the need. A plain `check` also takes random runs with them.
+   *
+   * @internal
+   */
+  readonly parameters?: object;
 }
 
 /** A claim about states: the predicate is true in all of them, in none, or in at least one. */

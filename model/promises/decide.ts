@@ -1,7 +1,8 @@
 /**
  * Decides all that a model promises: each claim under the faults of its premises. This is the plain `check`.
  *
- * 1. A hunt tries all promised faults at once, also with four and five processes: `mixtures.ts`.
+ * 1. A hunt tries all promised faults at once, also with four and five processes: `mixtures.ts`. `further.ts`
+ *    adds a hunt or a question where three processes and the usual parameters test too little.
  * 2. Each claim needs a yes without faults, and under each promised fault alone: `questions.ts`. A yes of the search for
  *    one term answers most of these at once.
  * 3. If a claim gets no yes, a longer hunt follows. The claim can no longer pass, and each further failure would take many
@@ -29,6 +30,7 @@ import {
 } from "../checker/decide/index.ts";
 import { calmScenario, type DecideOptions, type Decision, judge, type Progress } from "../checker/index.ts";
 import { decideWithStore } from "../matrix/assumed-restart.ts";
+import { findNeededSetting, listLeaderless } from "./further.ts";
 import { listMixtures, listSizes } from "./mixtures.ts";
 import { assumeReturns, listQuestions, type Question, type Setting } from "./questions.ts";
 import { type Answer, isOpenIn, type PromiseDecision, summarise } from "./summary.ts";
@@ -59,10 +61,13 @@ export function* decidingPromises(
   const options = { ...given, ...shared, parameters: setting.parameters };
   const work: Work = { setting, options, onStage, answers: [], hunts: [] };
   const { claims } = setting.model;
-  const questions = listQuestions(setting);
+  const questions = [...listQuestions(setting)];
   const hunted = new Set<string>();
 
   yield* hunt(work, claims, "first");
+  for (const claim of claims) yield* huntWhereNeeded(work, claim);
+  // Such a question hardly ever gets a yes, and then spares the later ones about its claims.
+  if (!isOver(work)) questions.splice(1, 0, ...(yield* listLeaderless(setting, given)));
   for (const [index, question] of questions.entries()) {
     if (isOver(work)) break;
     onStage(`${index + 1}/${questions.length} ${question.crisis === calm.name ? "no faults" : question.crisis}`);
@@ -111,6 +116,15 @@ function* hunt(work: Work, some: readonly Claim[], kind: keyof typeof efforts): 
   }
 }
 
+/** A short hunt with other parameters, if a claim needs them. Yields progress. */
+function* huntWhereNeeded(work: Work, claim: Claim): Generator<Progress, void> {
+  const setting = findNeededSetting(work.setting, claim);
+  if (setting === undefined) return;
+  const fresh = { facts: createFacts(), graphs: new EpochGraphs(), maxStates: 1_000 };
+  const options = { ...work.options, ...fresh, parameters: setting.parameters };
+  yield* hunt({ ...work, setting, options }, [claim], "first");
+}
+
 /** Asks for those claims of a question that still need it. Yields progress. */
 function* ask(work: Work, question: Question): Generator<Progress, void> {
   const { setting, options, answers } = work;
@@ -121,7 +135,7 @@ function* ask(work: Work, question: Question): Generator<Progress, void> {
     if (yes !== undefined) answers.push({ question, claims: [claim.name], decision: yes.decision });
     if (yes !== undefined || listOpen(work, claim).some(({ scenario }) => scenario.timing === "timely")) return [];
     // Within bounds, a witness also shows that they leave enough room.
-    return !hasBounds && isWitnessed(work, claim) ? dropWitness(claim) : claim;
+    return !hasBounds && isWitnessed(work, claim, question) ? dropWitness(claim) : claim;
   });
   if (claims.length === 0) return;
 
@@ -154,8 +168,9 @@ function listOpen({ answers }: Work, { name }: Claim): readonly Question[] {
   return open.map(({ question }) => question);
 }
 
-function isWitnessed({ answers }: Work, { witness }: Claim): boolean {
-  const verdicts = answers.flatMap(({ decision }) => decision.verdicts);
+function isWitnessed({ answers }: Work, { witness }: Claim, { scenario }: Question): boolean {
+  const alike = answers.filter(({ question }) => question.scenario.nodes === scenario.nodes);
+  const verdicts = alike.flatMap(({ decision }) => decision.verdicts);
   return verdicts.some(({ claim, verdict }) => claim === witness?.name && verdict === "holds");
 }
 

@@ -17,7 +17,7 @@ function describeSetting(model: Model, more: Partial<Setting> = {}): Setting {
   return { model, isOwn: true, parameters: model.parameters ?? null, bounds: {}, ...more };
 }
 
-const raftWith = (...claims: readonly Claim[]): Model => changed(registry.raft!.model, { claims });
+const raftWith = (...claims: readonly Claim[]): Model => changed(registry["raft"]!.model, { claims });
 const listFaults = (claim: Claim): readonly string[] =>
   listQuestions(describeSetting(raftWith(claim))).map(({ crisis }) => crisis);
 

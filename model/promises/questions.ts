@@ -7,12 +7,13 @@
  * messages. So this claim is asked on a slow network that only reorders them.
  */
 import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
-import { type Crisis, calm, include, missingLink, slowNetwork, tornStep } from "../../spec/crisis.ts";
+import { type Crisis, calm, crises, include, missingLink, slowNetwork, tornStep } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { findOpenFault, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { type OpenFault, tickBudgets } from "../checker/decide/index.ts";
 import { circumstances, type Scenario } from "../checker/index.ts";
 import { canonical } from "../checker/util/canonical-json.ts";
+import { InputError, shown } from "../checker/util/errors.ts";
 import { findProblem } from "../matrix/any-protocol.ts";
 
 /** A model, and what the user has set. */
@@ -65,9 +66,19 @@ export function listQuestions(setting: Setting): readonly Question[] {
       const places = [...singles, ...listForms(premise, setting)];
       const mildest = places.find(({ scenario }) => isJustUnder(premise, scenario, model));
       if (mildest !== undefined) add(mildest, claim);
+      else refuseWidePremise(claim, premise);
     }
   }
   return [...questions.values()];
+}
+
+/** A premise says which faults a `sometimes` needs. It may well be for a fault that these options rule out. */
+function refuseWidePremise({ name }: Claim, premise: Crisis): void {
+  if (crises.some((crisis) => crisis.name === premise.name)) return;
+  throw new InputError(
+    "model",
+    `the claim ${shown(name)} says that something happens, and its premise is “${premise.words}”, which no single scenario has\n  Give it only the fault that it needs, such as { under: [leaderCrash] }, or no premises.`,
+  );
 }
 
 /** A slow network comes early: most claims that get no yes fail there, and then deserve a long hunt. */

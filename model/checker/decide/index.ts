@@ -19,7 +19,7 @@ export {
   replaceResults,
 } from "./decision.ts";
 export { EpochGraphs } from "./epoch-graphs.ts";
-export { addEvidence, asDecided, type ClaimResult, emptySearch, isElsewhere, isRefuted } from "./evidence.ts";
+export { addEvidence, asDecided, emptySearch, isElsewhere, isRefuted } from "./evidence.ts";
 export { createFacts, type Facts, isPartOf } from "./facts.ts";
 export { raiseBounds } from "./failover.ts";
 export { isCounted, isFinished, isUntested, judge, listReasonsOfRow, type Reason, testsPromise } from "./judge.ts";

@@ -156,7 +156,7 @@ function listUnusedIn(claim: Claim): readonly string[] {
   const { name, history, witness, needs = {} } = claim;
   return [
     ...readKeys(claim, ofClaims, `the claim ${shown(name)}`),
-    ...readKeys(needs, ["words", "isMet", "isCondition"], `needs of the claim ${shown(name)}`),
+    ...readKeys(needs, ["words", "isMet", "isCondition", "parameters"], `needs of the claim ${shown(name)}`),
     ...(history === undefined ? [] : readKeys(history, ofHistories, `the history variable ${shown(history.name)}`)),
     ...(!isLiveness(claim) && "fairness" in claim
       ? [`The claim ${shown(name)} has fairness, but it is not about infinite runs.`]

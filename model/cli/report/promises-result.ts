@@ -3,12 +3,13 @@ import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { calm, passingFaults } from "../../../spec/crisis.ts";
 import { isAboutRuns, isAskedWithRequests, isUntested } from "../../checker/decide/index.ts";
-import type { ClaimResult, Reason } from "../../checker/index.ts";
+import type { ClaimResult, Reason, Scenario } from "../../checker/index.ts";
+import { hazards, nameHazards } from "../../checker/semantics/scenario.ts";
 import { listClaimArguments } from "../../output/text/claim-names.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { nameFaultsOfRun, writeMilderClaim } from "../../output/text/needed-faults.ts";
 import { capitalize, counted, listed, plainName } from "../../output/text/words.ts";
-import type { PromiseDecision } from "../../promises/summary.ts";
+import type { FaultResult, PromiseDecision } from "../../promises/summary.ts";
 import type { Paint } from "../process/terminal.ts";
 import { describeRecovery } from "./alarms.ts";
 import { type Call, type NextStep, repeatOptions, suggestPlaying } from "./ending.ts";
@@ -52,7 +53,7 @@ function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: Ab
   const { trace, kind, evidence } = verdict;
   const { scenario } = evidence;
   const name = `“${nameOf(verdict)}”`;
-  if (kind === "sometimes" || trace === undefined) return [`${name} never happens, although it is promised.`];
+  if (kind === "sometimes" || trace === undefined) return describeAbsence(verdict, told);
   const requests = trace.steps.filter(({ action }) => action.type === "request").length;
   const isLarger = scenario.nodes > told.sizes[0]!;
   const needs = [
@@ -63,11 +64,26 @@ function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: Ab
   const what = verdict.claim === epochsTellLeadersApart().name ? twoLeaders : describeRecovery(result, told);
   return [
     `${name} is violated ${where}${what === undefined ? "" : `: ${what}`}.`,
-    ...(isLarger
-      ? [`If the protocol is only meant for ${told.sizes[0]} processes, add --nodes ${told.sizes[0]}.`]
-      : []),
+    ...suggestSize(scenario, told),
     ...suggestPremises(verdict, told),
   ];
+}
+
+function describeAbsence(verdict: ClaimResult, told: AboutPromises): readonly string[] {
+  const { scenario } = verdict.evidence;
+  const faults = nameHazards(hazards(scenario));
+  const where = faults.length === 0 ? "without faults" : `under ${listed(faults)}`;
+  const size = suggestSize(scenario, told);
+  const isOwn = size.length === 0 && verdict.witnessOf === undefined;
+  return [
+    `“${nameOf(verdict)}” never happens with ${counted(scenario.nodes, "process", "processes")} ${where}, although it is promised.`,
+    ...size,
+    ...(isOwn ? ["If it needs a fault, give it premises, such as { under: [leaderCrash] }."] : []),
+  ];
+}
+
+function suggestSize({ nodes }: Scenario, { sizes: [usual] }: AboutPromises): readonly string[] {
+  return nodes > usual! ? [`If the protocol is only meant for ${usual} processes, add --nodes ${usual}.`] : [];
 }
 
 const twoLeaders = "two processes can lead, and no epoch tells them apart (a split brain)";
@@ -167,7 +183,8 @@ function explainReason(
           told,
         ),
       );
-      return ["The long run above is no verdict, but it rules out a pass.", ...lines];
+      const sizes = looping.flatMap(({ longWalk }) => suggestSize(longWalk!.scenario, told));
+      return ["The long run above is no verdict, but it rules out a pass.", ...new Set(sizes), ...lines];
     }
     case "undecided":
       if (
@@ -198,7 +215,10 @@ export function suggestNextStep(result: PromiseDecision, told: AboutPromises, ca
   const again = ["check", call.subject, ...repeatOptions(call, (name) => !notRepeated.includes(name))];
   if (outcome === "passed" || result.stopped === "interrupted") return undefined;
   if (failed[0]?.trace !== undefined) return suggestPlaying(result, call, again);
-  if (outcome === "failed") return ["see which events never come", [...again, "--profile"]];
+  if (outcome === "failed") {
+    const last = result.promises.findLast(({ verdict }) => verdict !== "not searched");
+    return ["see which events never come", [...again, ...(last ? nameScenario(last, told) : []), "--profile"]];
+  }
   if (reasons.includes("no room") || reasons.includes("no failover")) {
     const others = repeatOptions(call, (name) => name !== "bound" && !notRepeated.includes(name));
     return ["check it without your bounds", ["check", call.subject, ...others]];
@@ -210,5 +230,10 @@ export function suggestNextStep(result: PromiseDecision, told: AboutPromises, ca
   const others = call.options.some(([name]) => name === "claim")
     ? []
     : listClaimArguments(open.claim, told.claims ?? []);
-  return ["give the first open question a longer search", [...again, "--crisis", plainName(open.crisis), ...others]];
+  return ["give the first open question a longer search", [...again, ...nameScenario(open, told), ...others]];
+}
+
+/** The options of `check` for the scenario of a question. */
+function nameScenario({ crisis, scenario: { nodes } }: FaultResult, { sizes }: AboutPromises): readonly string[] {
+  return nodes > sizes[0]! ? ["--crisis", calm.name, "--nodes", String(nodes)] : ["--crisis", plainName(crisis)];
 }

@@ -4,7 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
+import { patched } from "../../museum/patch.ts";
 import type { PromiseDecision } from "../../promises/summary.ts";
+import { copyAlgorithm } from "../copy/copy.ts";
 import { writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
 import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
 
@@ -87,6 +89,25 @@ test("A built-in algorithm has only its own promises, although it has no failove
   expect(result).toMatchObject({ status: 0, implied: [] });
 });
 
+test("A `sometimes` is asked under the fault that it needs, and too wide a premise is refused", async () => {
+  const write = (about: string): string =>
+    writeMonarchy(`oneLeadsForGood([]), sometimes("a crash", ({ faults }) => faults.crashes > 0, ${about})`);
+  expect((await run("check", write("{ under: [leaderCrash] }"))).status).toBe(0);
+  const advice = expect.stringContaining("{ under: [leaderCrash] }");
+  expect(await run("check", write("{}"))).toEqual({ status: 1, text: advice });
+  expect(await run("check", write("{ under: everythingBut() }"), "--smoke")).toEqual({ status: 2, text: advice });
+});
+
+test("A copy of Raft fails if it compares only the lengths of logs", { tags: "long" }, async () => {
+  const edit = [
+    "log.term === other.term ? log.index >= other.index : log.term > other.term",
+    "log.index >= other.index",
+  ] as const;
+  writeFileSync(join(directory, "lengths.ts"), patched(copyAlgorithm("raft", "mine"), [edit], "lengths.ts"));
+  const { status, byClaim } = await recordedAsJson(["check", "./lengths.ts"], { directory });
+  expect([status, byClaim["leaders are up to date"]?.verdict]).toEqual([1, "violated"]);
+});
+
 test("Ctrl-C gives no pass", async () => {
   const interruptible = <T>(work: (signal: { aborted: boolean }) => Promise<T>): Promise<T> => work({ aborted: true });
   const source = writeMonarchy(`${ownClaim}, oneLeadsForGood([calm])`);
@@ -138,12 +159,30 @@ describe("An election by majority", { tags: ["long", "gate"] }, () => {
     expect(scenario.nodes).toBeGreaterThan(3);
   });
 
+  test("fails if four processes never have a leader", async () => {
+    const source = writeMajority({ isEnough: "votes.length === (processes.length + 1) / 2" }).replace(
+      "[3, 4]",
+      "[3, 5]",
+    );
+    const { status, text } = await run("check", source);
+    expect(status).toBe(1);
+    expect(text).toMatch(/with 4 processes.* add --nodes 3\..* --crisis calm --nodes 4 --profile/);
+  });
+
   test("gets no check mark within a bound that has no room for a failover", async () => {
-    const source = writeMajority({ claims: "oneLeadsForGood([])" }).replace(
+    const source = writeMajority({ claims: "oneLeaderPerEpoch(), oneLeadsForGood([])" }).replace(
       "claims:",
       "bounds: { term: ({ term }) => term }, claims:",
     );
-    const { status, text } = await run("check", source, "--bound", "term=1", "--claim", "one-leader-per-epoch");
+    const { status, text } = await run(
+      "check",
+      source,
+      "--bound",
+      "term=1",
+      "--claim",
+      "one-leader-per-epoch",
+      "--smoke",
+    );
     expect(status).toBe(3);
     expect(text).not.toMatch(/✓[^✓]*: undecided/);
     expect(text).toMatch(/without your bounds: npx interregnum check \S+ --claim one-leader-per-epoch $/);

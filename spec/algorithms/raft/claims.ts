@@ -83,6 +83,8 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
       words: "an election among processes with different logs",
       isMet: ({ parameters }) => Object.keys(parameters?.log ?? {}).length > 0,
       isCondition: true,
+      // The longest log is the least up to date. A request only adds an entry of the same term.
+      parameters: { log: { 1: { term: 1, index: 2 }, 2: { term: 2, index: 1 }, 3: { term: 2, index: 1 } } },
     },
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
     relativeEpochs: true,

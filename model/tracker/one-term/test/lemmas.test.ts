@@ -60,14 +60,14 @@ test.for<readonly [string, string, Edit, Partial<Scenario>]>([
 });
 
 test("A claim with another history or kind has no lemma", () => {
-  const claim = findClaim(registry.raft!.model, elected);
+  const claim = findClaim(registry["raft"]!.model, elected);
   expect(findLemma(claim)).toBeDefined();
   expect(findLemma({ ...claim, history: { ...claim.history!, next: () => [] } } as typeof claim)).toBeUndefined();
   expect(findLemma({ ...claim, kind: "sometimes" } as typeof claim)).toBeUndefined();
 });
 
 test("Leaders need not be up to date after amnesia, so that is not promised", () => {
-  const { model } = registry.raft!;
+  const { model } = registry["raft"]!;
   expect(isViolated(model, upToDate, { crashes: 1, amnesia: 1, requests: 2 })).toBe(true);
   expect(findClaim(model, upToDate).under).toEqual(everythingBut("amnesia", "lost write"));
 });
