@@ -27,14 +27,29 @@ const faultNames = {
   delay: "late messages",
 } as const;
 
-type Hyphenated<Name extends string> = Name extends `${infer First} ${infer Rest}`
-  ? `${First}-${Hyphenated<Rest>}`
-  : Name;
-
-type SpacedName = Hazard | (typeof faultNames)[keyof typeof faultNames];
-
 /** A fault as a report prints it (`"slow network"`), as `--crisis` takes it (`"slow-network"`), or as a {@link Hazard}. */
-export type FaultName = SpacedName | Hyphenated<SpacedName>;
+export type FaultName =
+  | Hazard
+  | "leader crash"
+  | "crash and return"
+  | "lost message"
+  | "duplicated message"
+  | "reordered messages"
+  | "slow network"
+  | "paused process"
+  | "late messages"
+  | "leader-crash"
+  | "crash-and-return"
+  | "lost-message"
+  | "duplicated-message"
+  | "reordered-messages"
+  | "slow-network"
+  | "paused-process"
+  | "late-messages"
+  | "fast-clock"
+  | "torn-step"
+  | "lost-write"
+  | "missing-link";
 
 /** The name under which reports print a hazard. It is that of its mildest crisis. */
 export function nameHazard(hazard: Hazard): string {
