@@ -44,7 +44,7 @@ describe("a new protocol", () => {
 
   test("from Paxos comes with the bounds that a file lacks", async () => {
     const { out } = await recorded(["new", "ballots.ts", "--from", "paxos"], { directory });
-    expect(out).toContain("npx interregnum check ./ballots.ts --bound epoch=3 --bound ballot=7");
+    expect(out).toContain("npx interregnum check ./ballots.ts --crisis calm --bound epoch=3 --bound ballot=7");
   });
 
   test("from Raft needs no bound", async () => {

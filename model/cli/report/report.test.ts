@@ -273,7 +273,7 @@ test("the result names only the faults of the run", () => {
     conclude({ scenario, verdicts: [{ ...broken, trace: run, claimed }] });
   expect(concludeFor(trace(1))).toContain("is violated. The run needs no fault.");
   expect(concludeFor({ ...trace(1), steps: [crash] })).toContain("is violated. The run needs only leader crash.");
-  expect(concludeFor({ ...trace(1), steps: [crash] }, false)).toContain(": under crash “bad” is violated.");
+  expect(concludeFor({ ...trace(1), steps: [crash] }, false)).toContain(": under leader crash “bad” is violated.");
 });
 
 test.each([

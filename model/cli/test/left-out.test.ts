@@ -169,5 +169,5 @@ test("matrix says that its status leaves out an undecided recovery", { tags: ["l
     algorithms: registry,
     width: 400,
   });
-  expect(out).toContain("Recovery changes the exit status only with --expect.");
+  expect(out).toContain("Recovery changes the exit status only where it is promised, or with --expect.");
 });
