@@ -130,7 +130,35 @@ export const oneTermChecks: readonly (MeasuredCommand & { readonly mostSeconds: 
   })),
 ];
 
-/** The matrices of two of them. Status 3 fails the bench. */
+/** A plain `check`, which tries all promises, each with its goal in seconds. Only those of `elections` may stay open. */
+export const plainChecks: readonly (MeasuredCommand & { readonly mostSeconds: number })[] = [
+  ...[undeclared("lease-with-bug"), "./dist/model/bench/checker/forgotten-promise.js"].map((file) => ({
+    name: `npx interregnum check ${file}`,
+    words: "all promises, until a violation",
+    mostSeconds: 5,
+  })),
+  ...["votes", "lease", "prevote"].map((name) => ({
+    name: `npx interregnum check ${undeclared(name)}`,
+    words: "all promises of a correct election",
+    isLong: true,
+    mostSeconds: 10,
+  })),
+  {
+    name: "npx interregnum check ./raft.ts",
+    preparation: "npx interregnum new raft.ts --from raft",
+    words: "all promises of a copy of Raft",
+    isLong: true,
+    mostSeconds: 30,
+  },
+  ...["view-change", "sentinel-hello"].map((name) => ({
+    name: `npx interregnum check ./dist/model/bench/checker/elections/${name}.js`,
+    words: "all promises, of which some stay open",
+    isLong: true,
+    mostSeconds: 30,
+  })),
+];
+
+/** The matrices of two correct elections. Status 3 fails the bench. */
 export const trackedMatrices: readonly MeasuredCommand[] = ["votes", "lease"].map((name) => ({
   name: `npx interregnum matrix ${undeclared(name)}`,
   words: "nothing",
@@ -168,6 +196,7 @@ export const commands: readonly MeasuredCommand[] = [
   ...ownMatrices,
   ...trackedChecks,
   ...oneTermChecks,
+  ...plainChecks,
   ...trackedMatrices,
   trackedBug,
   {

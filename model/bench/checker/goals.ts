@@ -3,6 +3,7 @@ import {
   etcdCheck,
   inAllTerms,
   oneTermChecks,
+  plainChecks,
   questions,
   recoveries,
   trackedBug,
@@ -47,7 +48,7 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
     ...[...trackedChecks, trackedBug].map(
       ({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 5],
     ),
-    ...oneTermChecks.map(
+    ...[...oneTermChecks, ...plainChecks].map(
       ({ name, mostSeconds }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", mostSeconds],
     ),
     ...trackedMatrices.flatMap(({ name }): readonly Goal[] => [
