@@ -33,7 +33,7 @@ import { decideWithStore } from "../matrix/assumed-restart.ts";
 import { findNeededSetting, listLeaderless } from "./further.ts";
 import { listMixtures, listSizes } from "./mixtures.ts";
 import { assumeReturns, listQuestions, type Question, type Setting } from "./questions.ts";
-import { type Answer, isOpenIn, type PromiseDecision, summarise } from "./summary.ts";
+import { type Answer, isOpenIn, type PromiseDecision, type RandomRuns, summarise } from "./summary.ts";
 
 export interface PromiseOptions
   extends Pick<DecideOptions, "signal" | "memory" | "maxStates" | "maxCells" | "fairness" | "examples" | "lastResort"> {
@@ -50,6 +50,9 @@ interface Work {
   readonly onStage: (stage: string) => void;
   readonly answers: Answer[];
   readonly hunts: Decision[];
+  /** The numbers of processes that the hunts were to try. */
+  readonly sizes: Set<number>;
+  readonly needs: RandomRuns["needs"][number][];
 }
 
 /** Decides all promises of a model. The same input gives the same result. Yields progress. */
@@ -59,7 +62,7 @@ export function* decidingPromises(
 ): Generator<Progress, PromiseDecision> {
   const shared = { facts: createFacts(), graphs: new EpochGraphs(), endAtViolation: true };
   const options = { ...given, ...shared, parameters: setting.parameters };
-  const work: Work = { setting, options, onStage, answers: [], hunts: [] };
+  const work: Work = { setting, options, onStage, answers: [], hunts: [], sizes: new Set(), needs: [] };
   const { claims } = setting.model;
   const questions = [...listQuestions(setting)];
   const hunted = new Set<string>();
@@ -67,7 +70,7 @@ export function* decidingPromises(
   yield* hunt(work, claims, "first");
   for (const claim of claims) yield* huntWhereNeeded(work, claim);
   // Such a question hardly ever gets a yes, and then spares the later ones about its claims.
-  if (!isOver(work)) questions.splice(1, 0, ...(yield* listLeaderless(setting, given)));
+  if (!isOver(work)) questions.splice(1, 0, ...(yield* listLeaderless(setting, options)));
   for (const [index, question] of questions.entries()) {
     if (isOver(work)) break;
     onStage(`${index + 1}/${questions.length} ${question.crisis === calm.name ? "no faults" : question.crisis}`);
@@ -81,7 +84,13 @@ export function* decidingPromises(
   }
   const ofSafety = claims.filter((claim) => !isLiveness(claim));
   yield* hunt(work, ofSafety, "large");
-  return summarise(setting, { questions, ...work, isInterrupted: options.signal?.aborted === true });
+  const isInterrupted = options.signal?.aborted === true;
+  return summarise(setting, { questions, ...work, randomRuns: describeRuns(work), isInterrupted });
+}
+
+function describeRuns({ sizes, needs, options: { facts } }: Work): RandomRuns {
+  const refused = [...facts.refusals].map(([nodes, message]) => ({ nodes, message }));
+  return { nodes: [...sizes].filter((nodes) => !facts.refusals.has(nodes)), refused, needs };
 }
 
 function isOver({ answers, hunts, options }: Work): boolean {
@@ -106,6 +115,7 @@ function* hunt(work: Work, some: readonly Claim[], kind: keyof typeof efforts): 
     const claims = isOutage ? refutable.filter(isLiveness).map(assumeReturns) : refutable;
     const mixtures = listMixtures(setting, { claims, isOutage }).filter((one) => kind !== "large" || isLargest(one));
     if (mixtures.length === 0 || isOver(work)) continue;
+    for (const { scenario } of mixtures) work.sizes.add(scenario.nodes);
     work.onStage(kind === "large" ? "more processes" : "several faults at once");
     const asked = changed(model, {
       claims: claims.filter(({ name }) => mixtures.some((one) => one.claims.includes(name))),
@@ -119,7 +129,8 @@ function* hunt(work: Work, some: readonly Claim[], kind: keyof typeof efforts): 
 /** A short hunt with other parameters, if a claim needs them. Yields progress. */
 function* huntWhereNeeded(work: Work, claim: Claim): Generator<Progress, void> {
   const setting = findNeededSetting(work.setting, claim);
-  if (setting === undefined) return;
+  if (setting === undefined || isOver(work)) return;
+  work.needs.push({ claim: claim.name, words: claim.needs!.words, parameters: claim.needs!.parameters! });
   const fresh = { facts: createFacts(), graphs: new EpochGraphs(), maxStates: 1_000 };
   const options = { ...work.options, ...fresh, parameters: setting.parameters };
   yield* hunt({ ...work, setting, options }, [claim], "first");

@@ -8,7 +8,7 @@ import { type Claim, isClaimed } from "../../spec/claim.ts";
 import { somebodyLeads } from "../../spec/claims/election.ts";
 import { changed } from "../catalogue/entry.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
-import { answering } from "../checker/decide/index.ts";
+import { answering, type Facts } from "../checker/decide/index.ts";
 import { calmScenario, circumstances, type Limits, type Progress, type Scenario } from "../checker/index.ts";
 import { configurationsOf } from "../checker/semantics/check-model.ts";
 import { InputError } from "../checker/util/errors.ts";
@@ -22,7 +22,7 @@ const maxStates = 1_000;
 /** A question about recovery for the first larger cluster in which no leader is seen, if there is one. Yields progress. */
 export function* listLeaderless(
   setting: Setting,
-  limits: Pick<Limits, "signal">,
+  options: Pick<Limits, "signal"> & { readonly facts: Facts },
 ): Generator<Progress, readonly Question[]> {
   const { model, bounds, requests = 0 } = setting;
   const names = recoveryClaims().map(({ name }) => name);
@@ -32,7 +32,7 @@ export function* listLeaderless(
       .filter((claim) => names.includes(claim.name) && isClaimed(claim, circumstances(scenario, model)))
       .map((claim) => ({ ...claim, witness: somebodyLeads }));
     if (claims.length === 0 || findProblem(model, scenario) !== null) continue;
-    if (yield* lacksLeader(setting, scenario, limits))
+    if (yield* lacksLeader(setting, scenario, options))
       return [{ crisis: `${nodes} processes`, scenario, fault: undefined, claims }];
   }
   return [];
@@ -41,7 +41,7 @@ export function* listLeaderless(
 function* lacksLeader(
   { model, parameters }: Setting,
   scenario: Scenario,
-  { signal }: Pick<Limits, "signal">,
+  { signal, facts }: Pick<Limits, "signal"> & { readonly facts: Facts },
 ): Generator<Progress, boolean> {
   const manner = { effort: "hunt", triesRequests: false, findsDeadEnd: false, findsGrowth: false } as const;
   try {
@@ -50,8 +50,9 @@ function* lacksLeader(
     return verdicts[0]!.verdict !== "holds";
   } catch (error) {
     // The model refuses this number of processes. If a step throws, the hunt has reported that.
-    if (error instanceof InputError) return false;
-    throw error;
+    if (!(error instanceof InputError)) throw error;
+    facts.refusals.set(scenario.nodes, error.message);
+    return false;
   }
 }
 

@@ -31,9 +31,20 @@ export interface FaultResult {
   readonly isForAll?: true;
 }
 
+/** What the random runs have had. */
+export interface RandomRuns {
+  /** Their numbers of processes. */
+  readonly nodes: readonly number[];
+  /** The numbers for which the model gives an error. */
+  readonly refused: readonly { readonly nodes: number; readonly message: string }[];
+  /** The claims that only runs with other parameters have put to a full test. */
+  readonly needs: readonly { readonly claim: string; readonly words: string; readonly parameters: object }[];
+}
+
 /** The result of a plain `check`. After a violation it has only that verdict, and the scenario of its run. */
 export interface PromiseDecision extends Decision {
   readonly promises: readonly FaultResult[];
+  readonly randomRuns: RandomRuns;
 }
 
 /** All that was asked and found. */
@@ -41,6 +52,7 @@ interface Found {
   readonly questions: readonly Question[];
   readonly answers: readonly Answer[];
   readonly hunts: readonly Decision[];
+  readonly randomRuns: RandomRuns;
   readonly isInterrupted: boolean;
 }
 
@@ -56,12 +68,13 @@ export function isOpenIn(decision: Decision, name: string): boolean {
 
 export function summarise(setting: Setting, found: Found): PromiseDecision {
   const { model, parameters, bounds, nodes = calmScenario.nodes, requests = 0 } = setting;
-  const { answers, hunts, isInterrupted } = found;
+  const { answers, hunts, randomRuns, isInterrupted } = found;
   const decisions = [...new Set([...hunts, ...answers.map(({ decision }) => decision)])];
   const promises = listResults(found);
   const unused = [...new Set(decisions.flatMap((one) => one.unused ?? []))];
+  const common = { promises, randomRuns, ...(unused.length > 0 && { unused }) };
   const broken = decisions.find((one) => judge(one).outcome === "failed");
-  if (broken !== undefined) return { ...describeFailure(broken), promises, ...(unused.length > 0 && { unused }) };
+  if (broken !== undefined) return { ...describeFailure(broken), ...common };
 
   const scenario = { ...calmScenario, nodes, bounds, requests };
   const blank: Decision = {
@@ -86,8 +99,7 @@ export function summarise(setting: Setting, found: Found): PromiseDecision {
     transitions: sum("transitions"),
     stopped: isInterrupted ? "interrupted" : isOpen ? "states" : null,
     verdicts,
-    promises,
-    ...(unused.length > 0 && { unused }),
+    ...common,
     ...(isOpen && collect("growth")),
     ...collect("requests"),
     ...collect("boundWithoutRoom"),

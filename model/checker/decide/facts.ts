@@ -12,6 +12,8 @@ import { canonical } from "../util/canonical-json.ts";
 export interface Facts {
   readonly growths: GrowthFact[];
   readonly failovers: FailoverFact[];
+  /** By the number of processes: the error with which the model has refused runs that nobody had asked for. */
+  readonly refusals: Map<number, string>;
 }
 
 /** What walks have seen to grow without end, if anything. */
@@ -33,7 +35,7 @@ interface FailoverFact {
 }
 
 export function createFacts(): Facts {
-  return { growths: [], failovers: [] };
+  return { growths: [], failovers: [], refusals: new Map() };
 }
 
 /** Whether every run of `milder` is certain to be a run of `harsher`. */

@@ -83,6 +83,7 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
       yield progress;
     } catch (error) {
       if (!field.isOptional || !(error instanceof InputError)) throw error;
+      question.onRefusal?.(field.setting.scenario, error);
       fields = fields.filter((one) => one !== field && narrow(one, found));
     }
   }
@@ -93,15 +94,17 @@ function isFinal({ worst, endsAtCatch = false }: Hunt, prey: Prey | undefined): 
   return prey?.kind === "exception" || (prey?.kind === "catch" && (endsAtCatch || prey.claim.name === worst));
 }
 
-function openField({ model, parameters }: Hunt, { scenario, claims, isOptional = false }: Ground): readonly Field[] {
+function openField(question: Hunt, { scenario, claims, isOptional = false }: Ground): readonly Field[] {
+  const { model, parameters } = question;
   if (claims.length === 0) return [];
   try {
     checkScenario(model, scenario);
     const setting = new Setting(new Teams(model, scenario.nodes, parameters), scenario, claims);
     return [{ isOptional, setting, rare: new RareSteps(), moves: 0, dismissals: new Map() }];
   } catch (error) {
-    if (isOptional && error instanceof InputError) return [];
-    throw error;
+    if (!isOptional || !(error instanceof InputError)) throw error;
+    question.onRefusal?.(scenario, error);
+    return [];
   }
 }
 

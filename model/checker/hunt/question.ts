@@ -5,6 +5,7 @@ import type { Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { Limits } from "../state-space/limits.ts";
+import type { InputError } from "../util/errors.ts";
 
 /** Where to hunt, and for what. */
 export interface Ground {
@@ -32,6 +33,8 @@ export interface Hunt extends Pick<Limits, "signal" | "memory"> {
   readonly endsAtCatch?: boolean;
   /** Whether a suspect is first confirmed with one order of the processes; `false` by default. */
   readonly triesOrders?: boolean;
+  /** Called if the model refuses an optional ground, which then gets no more runs. */
+  readonly onRefusal?: (scenario: Scenario, error: InputError) => void;
 }
 
 /** A run, in a scenario that has it. */

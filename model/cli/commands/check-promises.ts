@@ -7,7 +7,6 @@ import { calmScenario, withWitnesses } from "../../checker/index.ts";
 import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { isElection } from "../../matrix/election.ts";
 import { decidingPromises } from "../../promises/decide.ts";
-import { listSizes } from "../../promises/mixtures.ts";
 import type { Setting } from "../../promises/questions.ts";
 import { listImpliedOf } from "../load/implied.ts";
 import type { Subject } from "../load/subject.ts";
@@ -102,7 +101,7 @@ export async function checkPromises(
     isSmoke: given.smoke,
     mustBeTested: given.claim.length === 0 ? [] : result.verdicts.map(({ claim }) => claim),
     implied: implied.map(({ name }) => name),
-    sizes: listSizes(plain),
+    nodes: scenario.nodes,
   };
   const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };
   writeForCi(given, result, told, isBuiltIn ? undefined : call.subject, terminal);

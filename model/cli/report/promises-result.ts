@@ -23,6 +23,7 @@ import {
   describePause,
   findCommonBounds,
 } from "./left-out.ts";
+import { describeHunt, describeOtherParameters } from "./random-runs.ts";
 import type { Told } from "./report.ts";
 import { exitStatuses, judgeCheck, labelResult } from "./status.ts";
 import { nameOf } from "./verdicts.ts";
@@ -31,8 +32,8 @@ import { nameOf } from "./verdicts.ts";
 export interface AboutPromises extends Told {
   /** The names of the claims that the model promises without having them. */
   readonly implied: readonly string[];
-  /** The numbers of processes in the random runs. */
-  readonly sizes: readonly number[];
+  /** The number of processes for which a claim needs a yes. */
+  readonly nodes: number;
 }
 
 /** The result. Each text begins a line. */
@@ -43,7 +44,7 @@ export function describePromises(result: PromiseDecision, told: AboutPromises, p
     outcome === "failed"
       ? describeFailure(failed[0] as ClaimResult, result, told)
       : outcome === "passed"
-        ? describePass(result, told)
+        ? describePass(result)
         : describeOpen(open.map(nameOf), reasons, result, told);
   const notes = outcome === "failed" ? describeIsolation([result]) : describePause([result]);
   return [`${label} ${first}`, ...rest, ...notes, ...describeDeclarations([result])];
@@ -55,7 +56,7 @@ function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: Ab
   const name = `“${nameOf(verdict)}”`;
   if (kind === "sometimes" || trace === undefined) return describeAbsence(verdict, told);
   const requests = trace.steps.filter(({ action }) => action.type === "request").length;
-  const isLarger = scenario.nodes > told.sizes[0]!;
+  const isLarger = scenario.nodes > told.nodes;
   const needs = [
     ...(isLarger ? [`${scenario.nodes} processes`] : []),
     ...(requests > 0 ? [counted(requests, "request")] : []),
@@ -64,6 +65,7 @@ function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: Ab
   const what = verdict.claim === epochsTellLeadersApart().name ? twoLeaders : describeRecovery(result, told);
   return [
     `${name} is violated ${where}${what === undefined ? "" : `: ${what}`}.`,
+    ...describeOtherParameters(result),
     ...suggestSize(scenario, told),
     ...suggestPremises(verdict, told),
   ];
@@ -82,8 +84,8 @@ function describeAbsence(verdict: ClaimResult, told: AboutPromises): readonly st
   ];
 }
 
-function suggestSize({ nodes }: Scenario, { sizes: [usual] }: AboutPromises): readonly string[] {
-  return nodes > usual! ? [`If the protocol is only meant for ${usual} processes, add --nodes ${usual}.`] : [];
+function suggestSize({ nodes }: Scenario, { nodes: usual }: AboutPromises): readonly string[] {
+  return nodes > usual ? [`If the protocol is only meant for ${usual} processes, add --nodes ${usual}.`] : [];
 }
 
 const twoLeaders = "two processes can lead, and no epoch tells them apart (a split brain)";
@@ -104,12 +106,12 @@ function suggestPremises(
   ];
 }
 
-function describePass(result: PromiseDecision, told: AboutPromises): readonly string[] {
+function describePass(result: PromiseDecision): readonly string[] {
   const holding = result.verdicts.filter((one) => !isUntested(one));
   const untested = result.verdicts.length - holding.length;
   const promises = holding.length === 1 ? `“${nameOf(holding[0]!)}” holds` : `${holding.length} promises hold`;
   const rest = untested === 0 ? "" : `, and ${untested} ${untested === 1 ? "was" : "were"} not tested`;
-  return [`${promises}${rest}.`, ...describeCoverage(result), describeHunt(result, told)];
+  return [`${promises}${rest}.`, ...describeCoverage(result), ...describeHunt(result)];
 }
 
 /** The processes, the faults, the requests and the bounds for which the promises hold. */
@@ -139,13 +141,6 @@ function describeRequests({ scenario, verdicts, requests }: PromiseDecision): re
   return [`with ${countRequests(most)}${others.length === 0 ? "" : ` (none for ${quoteAll(others)})`}`];
 }
 
-function describeHunt({ promises }: PromiseDecision, { sizes }: AboutPromises): string {
-  const faults = promises.some(({ crisis }) => crisis !== calm.name) ? "several promised faults at once and " : "";
-  const processes =
-    sizes.length === 1 ? counted(sizes[0]!, "process", "processes") : `${listed(sizes, "or")} processes`;
-  return `Random runs with ${faults}${processes} found no violation, which is no proof.`;
-}
-
 /** @param names - those of the open claims */
 function describeOpen(
   names: readonly string[],
@@ -162,7 +157,7 @@ function describeOpen(
     `no promise was found broken${names.length === 0 ? "" : `, but ${open} ${names.length === 1 ? "is" : "are"} not decided`}.`,
     ...explanations,
     ...(isGivenUp ? ["Under the faults that a line does not name, such a promise had only random runs."] : []),
-    ...(names.length === 0 ? [] : [describeHunt(result, told)]),
+    ...(names.length === 0 ? [] : describeHunt(result)),
     ...(!isAccepted ? [] : [told.isSmoke ? "That is enough for --smoke." : "To accept that in CI, add --smoke."]),
   ];
 }
@@ -234,6 +229,6 @@ export function suggestNextStep(result: PromiseDecision, told: AboutPromises, ca
 }
 
 /** The options of `check` for the scenario of a question. */
-function nameScenario({ crisis, scenario: { nodes } }: FaultResult, { sizes }: AboutPromises): readonly string[] {
-  return nodes > sizes[0]! ? ["--crisis", calm.name, "--nodes", String(nodes)] : ["--crisis", plainName(crisis)];
+function nameScenario({ crisis, scenario: { nodes } }: FaultResult, told: AboutPromises): readonly string[] {
+  return nodes > told.nodes ? ["--crisis", calm.name, "--nodes", String(nodes)] : ["--crisis", plainName(crisis)];
 }

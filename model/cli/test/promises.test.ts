@@ -84,6 +84,22 @@ test("A model without leaders is an election only if it has no claims of its own
   expect((await decide(writeMonarchy("", { hasLeader: false }))).status).toBe(1);
 });
 
+test.each([
+  ["configurations", "claims:", "configurations: (n) => (n === 3 ? [{ processes: [1, 2, 3] }] : []), claims:"],
+  [
+    "step",
+    "step: () => [null]",
+    `step: ({ self }, _, { type }) => (type === "start" ? [null, send([2, 3, 1][self - 1], 0)] : [null])`,
+  ],
+])("A pass does not name the numbers of processes that the model's %s cannot serve", async (_, old, changed) => {
+  const source = writeMonarchy(`${ownClaim}, oneLeadsForGood([calm])`).replace(old, changed);
+  const { status, text } = await run("check", source);
+  expect(status).toBe(0);
+  expect(text).toContain("at once and 3 processes found no violation");
+  expect(text).toContain("The model gives an error with 4 or 5 processes. To see it, add --nodes 4.");
+  expect((await run("check", source, "--nodes", "4")).status).toBe(2);
+});
+
 test("A built-in algorithm has only its own promises, although it has no failover", { tags: "long" }, async () => {
   const result = await recordedAsJson(["check", "chang-roberts"], { algorithms: registry });
   expect(result).toMatchObject({ status: 0, implied: [] });
@@ -104,8 +120,11 @@ test("A copy of Raft fails if it compares only the lengths of logs", { tags: "lo
     "log.index >= other.index",
   ] as const;
   writeFileSync(join(directory, "lengths.ts"), patched(copyAlgorithm("raft", "mine"), [edit], "lengths.ts"));
-  const { status, byClaim } = await recordedAsJson(["check", "./lengths.ts"], { directory });
-  expect([status, byClaim["leaders are up to date"]?.verdict]).toEqual([1, "violated"]);
+  const { status, out } = await recorded(["check", "./lengths.ts"], { directory });
+  expect(status).toBe(1);
+  expect(out.replaceAll(/\s+/g, " ")).toContain(
+    "“leaders are up to date” is violated without faults. The run has an election among processes with different logs.",
+  );
 });
 
 test("Ctrl-C gives no pass", async () => {
