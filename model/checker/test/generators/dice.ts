@@ -34,24 +34,37 @@ const arbitraryTable = fc.record({
 type Table = typeof arbitraryTable extends fc.Arbitrary<infer T> ? T : never;
 
 /** A random game with its claims. */
-export const arbitraryGame: fc.Arbitrary<Model<Game>> = arbitraryTable.map((table) => ({
-  protocol: {
-    name: "game",
-    init: () => ({ place: 0 }),
-    step: (_cluster, state, event) => {
-      const next = event.type === "timeout" ? table[event.timer][state.place]! : state.place;
-      return [
-        next === null ? state : { place: next },
-        { type: "setTimer", timer: "left" },
-        { type: "setTimer", timer: "right" },
-      ];
+export const arbitraryGame: fc.Arbitrary<Model<Game>> = arbitraryTable.map(createGame);
+
+/** Each timeout leads to the next place. So each place has a longest way to it. */
+export const ladder: Model<Game> = createGame({
+  left: [1, 2, 3, 3],
+  right: [1, 2, 3, 3],
+  durations: [2, [1, 3]],
+  good: [3],
+  isStrong: false,
+});
+
+function createGame(table: Table): Model<Game> {
+  return {
+    protocol: {
+      name: "game",
+      init: () => ({ place: 0 }),
+      step: (_cluster, state, event) => {
+        const next = event.type === "timeout" ? table[event.timer][state.place]! : state.place;
+        return [
+          next === null ? state : { place: next },
+          { type: "setTimer", timer: "left" },
+          { type: "setTimer", timer: "right" },
+        ];
+      },
+      durable: () => null,
+      leadership: () => ({ leader: null }),
+      timers: () => ({ left: table.durations[0], right: table.durations[1] }),
     },
-    durable: () => null,
-    leadership: () => ({ leader: null }),
-    timers: () => ({ left: table.durations[0], right: table.durations[1] }),
-  },
-  claims: claimsOf(table),
-}));
+    claims: claimsOf(table),
+  };
+}
 
 function claimsOf({ good, isStrong }: Table): readonly LivenessClaim<Game>[] {
   const isGood = ({ processes }: World<Game>): boolean => good.includes(processes[0]!.state!.place);
