@@ -9,6 +9,7 @@ import { somebodyLeads } from "../../spec/claims/election.ts";
 import { changed } from "../catalogue/entry.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
 import { answering, type Facts } from "../checker/decide/index.ts";
+import { StepError } from "../checker/explore/exception.ts";
 import { calmScenario, circumstances, type Limits, type Progress, type Scenario } from "../checker/index.ts";
 import { configurationsOf } from "../checker/semantics/check-model.ts";
 import { InputError } from "../checker/util/errors.ts";
@@ -49,8 +50,8 @@ function* lacksLeader(
     const { verdicts } = yield* answering(changed(model, { claims: [somebodyLeads] }), scenario, options);
     return verdicts[0]!.verdict !== "holds";
   } catch (error) {
-    // The model refuses this number of processes. If a step throws, the hunt has reported that.
-    if (!(error instanceof InputError)) throw error;
+    // The model may refuse this number of processes, but no step may throw.
+    if (!(error instanceof InputError) || error instanceof StepError) throw error;
     facts.refusals.set(scenario.nodes, error.message);
     return false;
   }

@@ -8,7 +8,9 @@ import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { pinnedRecoveries } from "../catalogue/pins.ts";
 import { registry } from "../catalogue/registry.ts";
+import { createFacts } from "../checker/decide/index.ts";
 import { circumstances } from "../checker/index.ts";
+import { listLeaderless } from "./further.ts";
 import { listImplied, listRecordedPremises } from "./implied.ts";
 import { listMixtures } from "./mixtures.ts";
 import { assumeReturns, listQuestions, type Setting } from "./questions.ts";
@@ -107,4 +109,14 @@ describe("The implied claims", () => {
     const asked = listRecordedPremises([algorithm]).map(({ name }) => name);
     expect(asked).toEqual(listFaults(oneLeadsForGood()).filter(recovers));
   });
+});
+
+test("An exception among four processes is no refusal of that number", () => {
+  const model = raftWith(oneLeadsForGood());
+  const step: Model["protocol"]["step"] = (cluster, state, event) => {
+    if (cluster.self === 4 && event.type === "receive") throw new RangeError("no fourth process");
+    return model.protocol.step(cluster, state, event);
+  };
+  const setting = describeSetting(changed(model, { protocol: { ...model.protocol, step } }));
+  expect(() => [...listLeaderless(setting, { facts: createFacts() })]).toThrow("no fourth process");
 });
