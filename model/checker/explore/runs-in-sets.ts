@@ -38,6 +38,8 @@ export class RunsInSets<V extends Vocabulary> {
   readonly #truth: SetTruth<V>;
   /** By fairness assumption: what is left for all claims together. */
   readonly #shared = new Map<string, { readonly cycles: States; readonly stops: States }>();
+  /** The answers of the predicates in the explored states. The look for a way back also asks them beyond the bounds. */
+  #seen = { good: 0, bad: 0 };
 
   constructor(job: Job<V>, search: SetSearch<V>) {
     this.#job = job;
@@ -52,6 +54,7 @@ export class RunsInSets<V extends Vocabulary> {
     const search = this.#search;
     const recurrence = new Recurrence(search.sets, search instanceof RoundSearch ? search : null);
     yield* this.#truth.sampling(search.all);
+    this.#seen = { ...this.#truth.seen };
     const recurring: Claim<V>[] = [];
     for (const question of this.#questions) {
       const { claim } = question;
@@ -118,7 +121,7 @@ export class RunsInSets<V extends Vocabulary> {
 
   #conclude(question: LivenessQuestion<V>, verdict: LivenessFinding["verdict"], almostSurely = false): LivenessFinding {
     const { states, transitions: edges } = this.#search.counts;
-    const { good, bad } = this.#truth.seen;
+    const { good, bad } = this.#seen;
     const bit = 1 << question.good;
     const about: LivenessResult = {
       fairness:
