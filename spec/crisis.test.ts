@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { crises, everythingBut, type FaultName, nameHazard } from "./crisis.ts";
+import { crises, everythingBut, type FaultName, hasHazard, nameHazard } from "./crisis.ts";
 
 const [everything] = everythingBut();
 
@@ -11,7 +11,7 @@ test.each(everything!.hazards)("The hazard %s has the name of a row of the matri
 test.each(everything!.hazards)("A premise accepts %s under that name, with spaces or hyphens", (hazard) => {
   const name = nameHazard(hazard);
   const expected = everythingBut(hazard);
-  expect(expected[0]!.hazards).not.toContain(hazard);
+  expect(hasHazard(expected[0]!.hazards, hazard)).toBe(false);
   expect(expected[0]!.words).toBe(`everything that can go wrong but ${name}`);
   for (const typed of [name, name.replaceAll(" ", "-")]) expect(everythingBut(typed as FaultName)).toEqual(expected);
 });

@@ -243,7 +243,7 @@ export const crises: readonly Crisis[] = [
  * The crisis in which everything can go wrong except the given faults. Use it for `under`.
  *
  * @remarks
- * Without a slow network there are no late messages either. Without a leader crash no process crashes at all.
+ * A slow network and late messages are left out together. Without a leader crash no process crashes at all.
  *
  * @throws TypeError if there is no such fault
  */
@@ -272,9 +272,9 @@ export function everythingBut(...names: readonly FaultName[]): readonly Crisis[]
   });
   const exceptions = spared.length === 0 ? "" : ` but ${spared.map(nameHazard).join(", ")}`;
   const words = `everything that can go wrong${exceptions}`;
-  return [
-    { name: words, words, hazards: all.filter((hazard) => !hasHazard(spared, hazard)), times: "any number of times" },
-  ];
+  const overlaps = (hazard: Hazard): boolean =>
+    hasHazard(spared, hazard) || spared.some((one) => hasHazard([hazard], one));
+  return [{ name: words, words, hazards: all.filter((hazard) => !overlaps(hazard)), times: "any number of times" }];
 }
 
 /** Whether `hazards` contains a hazard. Asynchrony includes delay, since messages can then take any time. */

@@ -150,7 +150,7 @@ describe("messages that are late, or wait on a cut link", () => {
     expect([everythingBut(), everythingBut("asynchrony"), everythingBut("delay")].map(isIn)).toEqual([
       true,
       false,
-      true,
+      false,
     ]);
   });
 
