@@ -16,7 +16,7 @@
  * **Example.** An election with terms claims "one leader per epoch". The search for one term says yes without faults, and
  * that spares twelve other questions. Its implied recovery takes eight: no fault, and seven faults that pass.
  */
-import { type Claim, isLiveness } from "../../spec/claim.ts";
+import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import { calm } from "../../spec/crisis.ts";
 import { changed } from "../catalogue/entry.ts";
 import { keepsDisks } from "../checker/all-epochs/index.ts";
@@ -28,7 +28,16 @@ import {
   lengthenFault,
   type Mixture,
 } from "../checker/decide/index.ts";
-import { calmScenario, type DecideOptions, type Decision, judge, type Progress } from "../checker/index.ts";
+import {
+  calmScenario,
+  circumstances,
+  type DecideOptions,
+  type Decision,
+  judge,
+  type Progress,
+  type Scenario,
+} from "../checker/index.ts";
+import { hazards, nameHazards } from "../checker/semantics/scenario.ts";
 import { decideWithStore } from "../matrix/assumed-restart.ts";
 import { findNeededSetting, listLeaderless } from "./further.ts";
 import { listMixtures, listSizes } from "./mixtures.ts";
@@ -50,8 +59,8 @@ interface Work {
   readonly onStage: (stage: string) => void;
   readonly answers: Answer[];
   readonly hunts: Decision[];
-  /** The numbers of processes that the hunts were to try. */
-  readonly sizes: Set<number>;
+  /** The scenarios that the hunts were to try. */
+  readonly mixed: Scenario[];
   readonly needs: RandomRuns["needs"][number][];
 }
 
@@ -62,7 +71,7 @@ export function* decidingPromises(
 ): Generator<Progress, PromiseDecision> {
   const shared = { facts: createFacts(), graphs: new EpochGraphs(), endAtViolation: true };
   const options = { ...given, ...shared, parameters: setting.parameters };
-  const work: Work = { setting, options, onStage, answers: [], hunts: [], sizes: new Set(), needs: [] };
+  const work: Work = { setting, options, onStage, answers: [], hunts: [], mixed: [], needs: [] };
   const { claims } = setting.model;
   const questions = [...listQuestions(setting)];
   const hunted = new Set<string>();
@@ -88,9 +97,11 @@ export function* decidingPromises(
   return summarise(setting, { questions, ...work, randomRuns: describeRuns(work), isInterrupted });
 }
 
-function describeRuns({ sizes, needs, options: { facts } }: Work): RandomRuns {
+function describeRuns({ mixed, needs, options: { facts } }: Work): RandomRuns {
   const refused = [...facts.refusals].map(([nodes, message]) => ({ nodes, message }));
-  return { nodes: [...sizes].filter((nodes) => !facts.refusals.has(nodes)), refused, needs };
+  const taken = mixed.filter(({ nodes }) => !facts.refusals.has(nodes));
+  const mixesFaults = taken.some((scenario) => nameHazards(hazards(scenario)).length > 1);
+  return { nodes: [...new Set(taken.map(({ nodes }) => nodes))], mixesFaults, refused, needs };
 }
 
 function isOver({ answers, hunts, options }: Work): boolean {
@@ -115,7 +126,7 @@ function* hunt(work: Work, some: readonly Claim[], kind: keyof typeof efforts): 
     const claims = isOutage ? refutable.filter(isLiveness).map(assumeReturns) : refutable;
     const mixtures = listMixtures(setting, { claims, isOutage }).filter((one) => kind !== "large" || isLargest(one));
     if (mixtures.length === 0 || isOver(work)) continue;
-    for (const { scenario } of mixtures) work.sizes.add(scenario.nodes);
+    work.mixed.push(...mixtures.map(({ scenario }) => scenario));
     work.onStage(kind === "large" ? "more processes" : "several faults at once");
     const asked = changed(model, {
       claims: claims.filter(({ name }) => mixtures.some((one) => one.claims.includes(name))),
@@ -142,11 +153,13 @@ function* ask(work: Work, question: Question): Generator<Progress, void> {
   const { model, bounds } = setting;
   const hasBounds = Object.keys(bounds).length > 0;
   const claims = question.claims.flatMap((claim) => {
-    const yes = keepsDisks(question.scenario) ? findYesForAll(work, claim) : undefined;
+    const owesWitness = isWitnessOwed(work, claim, question);
+    const yes = keepsDisks(question.scenario) && !owesWitness ? findYesForAll(work, claim) : undefined;
     if (yes !== undefined) answers.push({ question, claims: [claim.name], decision: yes.decision });
     if (yes !== undefined || listOpen(work, claim).some(({ scenario }) => scenario.timing === "timely")) return [];
     // Within bounds, a witness also shows that they leave enough room.
-    return !hasBounds && isWitnessed(work, claim, question) ? dropWitness(claim) : claim;
+    const keepsWitness = hasBounds || owesWitness || listWitnessed(work, claim, question).length === 0;
+    return keepsWitness ? claim : dropWitness(claim);
   });
   if (claims.length === 0) return;
 
@@ -179,10 +192,20 @@ function listOpen({ answers }: Work, { name }: Claim): readonly Question[] {
   return open.map(({ question }) => question);
 }
 
-function isWitnessed({ answers }: Work, { witness }: Claim, { scenario }: Question): boolean {
-  const alike = answers.filter(({ question }) => question.scenario.nodes === scenario.nodes);
-  const verdicts = alike.flatMap(({ decision }) => decision.verdicts);
-  return verdicts.some(({ claim, verdict }) => claim === witness?.name && verdict === "holds");
+/** The earlier scenarios with as many processes in which the witness of a claim was seen. */
+function listWitnessed({ answers }: Work, { witness }: Claim, { scenario }: Question): readonly Scenario[] {
+  return answers
+    .filter(({ question }) => question.scenario.nodes === scenario.nodes)
+    .filter(({ decision }) => decision.verdicts.some((one) => one.claim === witness?.name && one.verdict === "holds"))
+    .map(({ question }) => question.scenario);
+}
+
+/** Whether a witness is promised in a scenario, and was so far only seen with faults that this one lacks, or not at all. */
+function isWitnessOwed(work: Work, claim: Claim, question: Question): boolean {
+  const faults = circumstances(question.scenario, work.setting.model);
+  if (claim.witness === undefined || !isClaimed(claim.witness, faults)) return false;
+  const isMilder = (other: Scenario): boolean => hazards(other).every((hazard) => faults.hazards.includes(hazard));
+  return !listWitnessed(work, claim, question).some(isMilder);
 }
 
 function dropWitness({ witness: _, ...claim }: Claim): Claim {

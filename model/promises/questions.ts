@@ -65,11 +65,19 @@ export function listQuestions(setting: Setting): readonly Question[] {
       // What happens under its premise also happens under more faults.
       const places = [...singles, ...listForms(premise, setting)];
       const mildest = places.find(({ scenario }) => isJustUnder(premise, scenario, model));
-      if (mildest !== undefined) add(mildest, claim);
+      if (mildest !== undefined) add(lengthen(mildest), claim);
       else refuseWidePremise(claim, premise);
     }
   }
   return [...questions.values()];
+}
+
+/** A premise does not say how long its fault lasts, and a `sometimes` may need a long one. */
+function lengthen(place: Place): Place {
+  const { scenario, fault } = place;
+  const ticks = fault?.longer.at(-1);
+  if (fault === undefined || ticks === undefined) return place;
+  return { ...place, scenario: { ...scenario, [fault.budget]: ticks }, fault: undefined };
 }
 
 /** A premise says which faults a `sometimes` needs. It may well be for a fault that these options rule out. */

@@ -35,6 +35,8 @@ export interface FaultResult {
 export interface RandomRuns {
   /** Their numbers of processes. */
   readonly nodes: readonly number[];
+  /** Whether some have had several kinds of fault. Those must then be in one premise. */
+  readonly mixesFaults: boolean;
   /** The numbers for which the model gives an error. */
   readonly refused: readonly { readonly nodes: number; readonly message: string }[];
   /** The claims that only runs with other parameters have put to a full test. */

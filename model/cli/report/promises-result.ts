@@ -77,10 +77,14 @@ function describeAbsence(verdict: ClaimResult, told: AboutPromises): readonly st
   const where = faults.length === 0 ? "without faults" : `under ${listed(faults)}`;
   const size = suggestSize(scenario, told);
   const isOwn = size.length === 0 && verdict.witnessOf === undefined;
+  const advice =
+    faults.length === 0
+      ? "If it needs a fault, give it premises, such as { under: [leaderCrash] }."
+      : "If it needs more faults than one, give it { under: [] }, and ask for it with --claim and those faults.";
   return [
     `“${nameOf(verdict)}” never happens with ${counted(scenario.nodes, "process", "processes")} ${where}, although it is promised.`,
     ...size,
-    ...(isOwn ? ["If it needs a fault, give it premises, such as { under: [leaderCrash] }."] : []),
+    ...(isOwn ? [advice] : []),
   ];
 }
 
@@ -187,6 +191,8 @@ function explainReason(
         verdicts.some(({ verdict, kind }) => verdict === "undecided" && isAboutRuns({ kind }))
       )
         return ["Bounds cut runs short, so they decide no claim about infinite runs."];
+      if (verdicts.every(({ verdict, kind }) => verdict !== "undecided" || kind === "sometimes") && hasOpenClaim)
+        return [describeUnseen(result)];
       return [growth === undefined ? "There are too many states. --max-states allows more." : describeGrowth(growth)];
     case "no room":
       return [`The bound ${describeMissingRoom(result)}. Raise that --bound, or leave it out.`];
@@ -199,6 +205,16 @@ function explainReason(
     default:
       return [];
   }
+}
+
+/** For a `sometimes` that was neither seen nor ruled out. */
+function describeUnseen({ scenario, requests }: PromiseDecision): string {
+  const remedies = [
+    ...(requests === undefined ? [] : ["more --requests"]),
+    ...(Object.keys(scenario.bounds).length === 0 ? [] : ["a higher --bound"]),
+    "a higher --max-states",
+  ];
+  return `No run was found in which it happens. It may need ${listed(remedies, "or")}.`;
 }
 
 /** The options that write something. A suggested command has its own. */

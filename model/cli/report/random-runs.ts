@@ -1,14 +1,13 @@
 /** What the random runs of a plain `check` have had, and what they have lacked. */
-import { calm } from "../../../spec/crisis.ts";
 import { canonical } from "../../checker/util/canonical-json.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import type { PromiseDecision, RandomRuns } from "../../promises/summary.ts";
 
 /** For a result without a violation. Each text begins a line. */
-export function describeHunt({ promises, randomRuns }: PromiseDecision): readonly string[] {
-  const { nodes, refused, needs } = randomRuns;
+export function describeHunt({ randomRuns }: PromiseDecision): readonly string[] {
+  const { nodes, mixesFaults, refused, needs } = randomRuns;
   if (nodes.length === 0) return [];
-  const faults = promises.some(({ crisis }) => crisis !== calm.name) ? "several promised faults at once and " : "";
+  const faults = mixesFaults ? "several promised faults at once and " : "";
   return [
     `Random runs with ${faults}${countProcesses(nodes)} found no violation, which is no proof.`,
     ...describeRefusals(refused),

@@ -7,7 +7,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { patched } from "../../museum/patch.ts";
 import type { PromiseDecision } from "../../promises/summary.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
-import { writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
+import { writeDetector, writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
 import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-promises-"));
@@ -112,6 +112,36 @@ test("A `sometimes` is asked under the fault that it needs, and too wide a premi
   const advice = expect.stringContaining("{ under: [leaderCrash] }");
   expect(await run("check", write("{}"))).toEqual({ status: 1, text: advice });
   expect(await run("check", write("{ under: everythingBut() }"), "--smoke")).toEqual({ status: 2, text: advice });
+});
+
+test("A `sometimes` may need a pause that outlasts several timers", async () => {
+  const source = writeDetector(`sometimes("suspected", isSuspected, { under: [pausedProcess] })`);
+  expect((await run("check", source)).status).toBe(0);
+  expect((await run("check", source, "--crisis", "paused-process", "--missed-ticks", "3")).status).toBe(1);
+});
+
+test("A witness that a slow network shows must still be seen under its own premise", async () => {
+  const write = (premise: string): string =>
+    writeDetector(`always("fine", () => true, {
+      under: [calm, slowNetwork, lostMessage, leaderCrash],
+      witness: sometimes("suspected", isSuspected, { under: [${premise}] }),
+    })`);
+  expect((await run("check", write("leaderCrash"), "--nodes", "3")).status).toBe(0);
+  const { status, text } = await run("check", write("lostMessage"), "--nodes", "3");
+  expect(status).toBe(1);
+  expect(text).toContain("“suspected” never happens with 3 processes under lost message");
+});
+
+test("A pass speaks of several faults at once only if one premise has them", async () => {
+  const source = writeDetector(`always("fine", () => true, { under: [lostMessage, leaderCrash] })`);
+  expect((await run("check", source)).text).toContain("Random runs with 3, 4 or 5 processes found no violation");
+});
+
+test("A `sometimes` beyond a bound stays open, and the report names the bound as a cause", async () => {
+  const claim = `sometimes("suspected", isSuspected, { under: [leaderCrash] })`;
+  const { status, text } = await run("check", writeDetector(claim), "--bound", "silences=2");
+  expect(status).toBe(3);
+  expect(text).toContain("No run was found in which it happens. It may need a higher --bound");
 });
 
 test("A copy of Raft fails if it compares only the lengths of logs", { tags: "long" }, async () => {
