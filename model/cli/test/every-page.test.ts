@@ -30,9 +30,12 @@ for (const cell of cells) {
     expect(listFalsePasses(cell, decision)).toEqual([]);
   });
 
-  test(`${cell.id}: recovery`, { tags: sampleOfRecovery.includes(cell.id) ? ["gate"] : [] }, async () => {
-    const options = ["--crisis", plainName(cell.crisis!), ...writeRecoveryOptions(cell).split(" "), "--json"];
-    const { status, out, err } = await interregnum(["check", cell.algorithm, ...options]);
+  const isSample = sampleOfRecovery.includes(cell.id);
+  test(`${cell.id}: recovery`, { tags: isSample ? ["gate"] : [] }, async () => {
+    // These pins are without requests. Those take most of the time, and the test of `--all` compares them.
+    const requests = isSample ? [] : ["--requests", String(cell.scenario.requests)];
+    const options = ["--crisis", plainName(cell.crisis!), ...writeRecoveryOptions(cell).split(" "), ...requests];
+    const { status, out, err } = await interregnum(["check", cell.algorithm, ...options, "--json"]);
     expect([0, 1, 3], err).toContain(status);
     expect(listWeakerRecoveries(cell, JSON.parse(out))).toEqual([]);
   });
