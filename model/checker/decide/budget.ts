@@ -138,6 +138,14 @@ export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
   return { ...glance, whole, graph: 20 * states, inSets: mostStatesInSets, work, patience: work };
 }
 
+/**
+ * The work of diagrams on the runs with a request that the caller has not asked for. They must not turn a check of seconds
+ * into one of many minutes. With `--requests 1` or `--max-states`, they get the whole share.
+ */
+export function choosePatienceWithRequests({ patience, work }: Budget, { maxStates }: Limits): number {
+  return maxStates === undefined && work > 0 ? Math.min(patience, work) : patience;
+}
+
 /** The searches get the caller's limit. The hunts under several faults have had their turn already. */
 function limitPromise(states: number): Budget {
   const limited = limitCheck(states);

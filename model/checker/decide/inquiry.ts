@@ -10,7 +10,7 @@ import { selectedClaims } from "../state-space/claims.ts";
 import type { Growth } from "../state-space/growth.ts";
 import type { Progress } from "../state-space/limits.ts";
 import type { InputError } from "../util/errors.ts";
-import { type Budget, chooseBudget } from "./budget.ts";
+import { type Budget, chooseBudget, choosePatienceWithRequests } from "./budget.ts";
 import { EpochGraphs } from "./epoch-graphs.ts";
 import { createFacts, type Facts } from "./facts.ts";
 import { Findings, type Scope } from "./findings.ts";
@@ -106,6 +106,11 @@ export class Inquiry {
 
   get isOver(): boolean {
     return this.isInterrupted || this.hasFailed;
+  }
+
+  /** The work of diagrams on a rung. */
+  choosePatience(rung: Rung): number {
+    return rung === this.given ? this.budget.patience : choosePatienceWithRequests(this.budget, this.options);
   }
 
   /** The runs that a verdict on a rung should cover: its scenario, without default bounds. */

@@ -16,6 +16,7 @@ import {
   type Exploration,
   type ExploreOptions,
   explore,
+  judge,
   type Scenario,
 } from "../index.ts";
 import { withoutBreadth, withoutHunt } from "../test/decide/quick.ts";
@@ -94,6 +95,18 @@ test("diagrams decide in rounds, with the counts of a plain search", () => {
   const { states, transitions, terminal } = explore(bullyModel, { ...four, crashes: 1 }, alone);
   expect(found).toMatchObject({ states, transitions, terminal, exhaustive: true, rounds: true });
   expect(found.verdicts[0]).toMatchObject({ verdict: "holds", decidedBy: "rounds" });
+});
+
+test("a request that nobody has asked for gets only a short turn on diagrams", { tags: "long" }, () => {
+  const model = { ...bullyModel, requests: () => ["nothing"] } as unknown as Model;
+  const step: Model["protocol"]["step"] = (cluster, state, event) =>
+    event.type === "request" ? [state] : model.protocol.step(cluster, state, event);
+  const asked = { ...model, protocol: { ...model.protocol, step } };
+  const judgeWith = (requests: number, work: number): unknown => {
+    const budget = { ...withoutBreadth, whole: 1, graph: 1, work };
+    return judge(decide(asked, { ...four, crashes: 1, requests }, { ...alone, findsDeadEnd: false, budget })).reasons;
+  };
+  expect([judgeWith(0, 1), judgeWith(1, 1), judgeWith(0, 10_000)]).toEqual([["requests"], undefined, undefined]);
 });
 
 test("diagrams come early where the first levels widen fast", { tags: "long" }, () => {

@@ -30,14 +30,15 @@ export function isBehindBreadth({ states, frontier }: Progress, work: number): b
 
 /** Diagrams often see millions of states in less time than the first hunt takes. A table has no such questions. */
 export function* glanceAtDiagrams(inquiry: Inquiry, question: Question): Generator<Progress, void> {
-  if (!inquiry.isOneOfMany) yield* tryDiagrams(inquiry, question, Math.min(grace, inquiry.budget.patience));
+  if (inquiry.isOneOfMany) return;
+  yield* tryDiagrams(inquiry, question, Math.min(grace, inquiry.choosePatience(question.rung)));
 }
 
 /** An early turn where diagrams mostly win: by levels without time, and in rounds with many processes. */
 export function* tryDiagrams(
   inquiry: Inquiry,
   { rung, claims }: Question,
-  patience: number = inquiry.budget.patience,
+  patience: number = inquiry.choosePatience(rung),
 ): Generator<Progress, void> {
   const { scenario } = rung;
   const { inSets } = inquiry.budget;
@@ -54,7 +55,7 @@ export function* tryDiagrams(
 /** The last turn for a model that seems to be finite. */
 export function* searchInRounds(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
   const open = inquiry.listUnanswered(rung, claims).filter((claim) => !isLiveness(claim));
-  const { patience } = inquiry.budget;
+  const patience = inquiry.choosePatience(rung);
   if (open.length === 0 || patience === 0 || rung.scenario.timing !== "timely") return;
   const question = { rung, claims: open };
   if (yield* isWorthWhole(inquiry, question)) yield* searchByHistory(inquiry, question, { work: patience });
@@ -68,7 +69,7 @@ export function* searchRunsInSets(inquiry: Inquiry, { rung, claims }: Question):
   // Without ticks, all states are in one round, which can fill the memory before any limit is read.
   if (listOpen().length === 0 || scenario.timing !== "timely") return;
   const way = { strategy: "diagrams", maxCells, maxStates: budget.inSets } as const;
-  const work = budget.patience / (hasLongQueues(scenario) ? 4 : 1);
+  const work = inquiry.choosePatience(rung) / (hasLongQueues(scenario) ? 4 : 1);
   const hasEnd = yield* seemsFinite(inquiry, { rung, claims: listOpen() });
 
   let isRelative = false;

@@ -34,7 +34,7 @@ export function* searchRelatively(inquiry: Inquiry, { rung, claims }: Question):
   if (scenario.nodes > 3 && suitsRounds(scenario) && !drifts && budget.patience > 0) {
     const plain = ask(false).claims.filter(({ history }) => history === undefined);
     const way = { ...chooseDiagrams(model, scenario), maxStates: budget.inSets };
-    const most = isShort ? budget.work : budget.patience;
+    const most = isShort ? budget.work : inquiry.choosePatience(rung);
     yield* searchAllowed(inquiry, "lowered rounds", { rung, claims: plain }, way, most);
   }
   const symmetry = asymmetryOf(model, scenario) === null;
