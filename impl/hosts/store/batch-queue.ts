@@ -3,6 +3,7 @@ import { mostWaitMs } from "../clock.ts";
 import { HostError } from "../portable/error.ts";
 import { hostTime, runSoon } from "../portable/time.ts";
 import type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
+import { atMost } from "./own-connection.ts";
 
 /** A request that waits for its answer. A read has no `write`. */
 export interface Request {
@@ -23,6 +24,8 @@ interface Lane {
   slowMs: number;
   /** The batches in a row in which every request has failed. */
   failures: number;
+  /** Whether the next batch gets a new connection. */
+  needsConnection: boolean;
 }
 
 /** A batch that was sent. */
@@ -48,6 +51,8 @@ export class BatchQueue {
   #sent: Batch | null = null;
   readonly #abandoned = new Set<{ readonly atMs: number }>();
   #isRunning = false;
+  /** Ends the last call of `reconnect`. */
+  #reconnecting: AbortController | null = null;
   /** The shortest tick of late. Its election waits behind every batch, also one of elections with longer ticks. */
   #fastest = { tickMs: Number.POSITIVE_INFINITY, untilMs: 0 };
 
@@ -56,8 +61,8 @@ export class BatchQueue {
     [this.store, this.#options] = [store, options];
     const limitMs = Math.min(mostWaitMs, (options.timeoutMs ?? 1_000) || mostWaitMs);
     const slowMs = isFirst ? limitMs : 0;
-    this.#writes = { queue: new Set(), limitMs, slowMs, failures: 0 };
-    this.#reads = { queue: new Set(), limitMs, slowMs, failures: 0 };
+    this.#writes = { queue: new Set(), limitMs, slowMs, failures: 0, needsConnection: false };
+    this.#reads = { queue: new Set(), limitMs, slowMs, failures: 0, needsConnection: false };
   }
 
   add(request: Request): void {
@@ -79,6 +84,11 @@ export class BatchQueue {
     if (this.#sent?.waiting.size === 0) this.#sent.controller.abort(reason);
   }
 
+  /** Ends the attempt to open another connection, if there is one. */
+  stopReconnecting(): void {
+    this.#reconnecting?.abort();
+  }
+
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#writes.queue.size + this.#reads.queue.size > 0) {
@@ -86,6 +96,7 @@ export class BatchQueue {
       await new Promise<void>(runSoon);
       for (const lane of [this.#writes, this.#reads]) {
         try {
+          if (lane.queue.size > 0 && lane.needsConnection) await this.#renewConnection(lane);
           if (lane.queue.size > 0) await this.store.connect?.();
           if (lane.queue.size > 0) await this.#send(lane);
         } catch (error) {
@@ -133,12 +144,24 @@ export class BatchQueue {
   /** No list of errors is complete, so any failure that repeats gets another connection: soon at first, then rarely. */
   #countFailure(lane: Lane, hasFailed: boolean): void {
     lane.failures = hasFailed ? lane.failures + 1 : 0;
-    const isDue = [2, 4, 8].includes(lane.failures) || (hasFailed && lane.failures % 16 === 0);
-    if (isDue) this.#reconnect(new AbortController().signal).catch(() => {});
+    lane.needsConnection = [2, 4, 8].includes(lane.failures) || (hasFailed && lane.failures % 16 === 0);
   }
 
-  async #reconnect(signal: AbortSignal): Promise<void> {
-    await this.store.reconnect?.(signal);
+  /**
+   * The connection is opened only when its batch is there. A tick earlier, the address may still have led to the old
+   * primary. The present connection may work again, so a slow login holds up the batch for only half a tick.
+   */
+  async #renewConnection(lane: Lane): Promise<void> {
+    lane.needsConnection = false;
+    const patienceMs = Math.min(this.#fastest.tickMs, lane.limitMs) / 2;
+    await atMost(patienceMs, this.#reconnect()).catch(() => {});
+  }
+
+  /** There is one attempt at a time, so attempts do not add up while the store hangs. */
+  async #reconnect(): Promise<void> {
+    this.stopReconnecting();
+    this.#reconnecting = new AbortController();
+    await this.store.reconnect?.(this.#reconnecting.signal);
   }
 
   /** Sends a batch. It is ended at its time limit, or when it is overdue and another connection is ready. */
@@ -157,11 +180,10 @@ export class BatchQueue {
       const remedy = "Check the network, and that no lock or missing replica holds up the store; or raise timeoutMs.";
       controller.abort(new HostError("store", `the store did not answer within ${Math.round(ms)} ms\n${remedy}`));
     };
-    let reconnecting = null as AbortController | null;
     const replace = (): void => {
-      [batch.isOverdue, lane.slowMs, reconnecting] = [true, 2 * overdueMs, new AbortController()];
+      [batch.isOverdue, lane.slowMs] = [true, 2 * overdueMs];
       // If the whole network is slow, the batch is answered before a login is.
-      this.#reconnect(reconnecting.signal).then(
+      this.#reconnect().then(
         () => this.#sent === batch && giveUp(overdueMs),
         () => {},
       );
@@ -185,7 +207,7 @@ export class BatchQueue {
         throw new HostError("record", "the store gave too few or too many answers to a batch\nGive one per election.");
       }
       if (batch.isOverdue && answers.some(isError)) return answers;
-      reconnecting?.abort();
+      if (batch.isOverdue) this.stopReconnecting();
       lane.slowMs = 2 * (hostTime.steadyMs() - begunMs);
       adapt(2 * lane.slowMs);
       return answers;

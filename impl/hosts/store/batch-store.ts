@@ -32,9 +32,9 @@ export interface BatchStore {
   /** Runs before each batch, without its time limit: a login takes several round trips. It must end by itself. */
   connect?(): Promise<unknown>;
   /**
-   * Opens another connection for the next batch. It is called when a batch is overdue, and when batches fail
-   * repeatedly. An overdue batch goes on until this returns, and is then ended and repeated. `signal` aborts if the
-   * batch is answered first.
+   * Opens another connection for the next batch. It is called when a batch is overdue, and before a batch if earlier
+   * ones have failed repeatedly. An overdue batch goes on until this returns, and is then ended and repeated. `signal`
+   * aborts if that batch is answered first, before the next call, and before `close`.
    */
   reconnect?(signal: AbortSignal): Promise<unknown>;
   /** Closes connections. It is called when the last user has left. */

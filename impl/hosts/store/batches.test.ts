@@ -1,8 +1,8 @@
 /** Batches and connections when the server is slow or silent, on a clock that the test advances. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../test/stores/servers/memory.ts";
-import { askToResign, createStoreElector, gatherRequests, type Store } from "./index.ts";
-import { OwnConnection } from "./own-connection.ts";
+import { askToResign, createStoreElector, createStoreObserver, gatherRequests, type Store } from "./index.ts";
+import { OwnConnection, untilAborted } from "./own-connection.ts";
 
 const { signal } = new AbortController();
 const never = (): Promise<never> => new Promise(() => {});
@@ -80,29 +80,52 @@ test("A refused login is tried again, even if its error is a normal answer", asy
   expect([await ask(), await ask()]).toEqual(["Error: refused", "connection"]);
 });
 
+test("While a store hangs, it has one attempt to reconnect at a time, and none after its close", async () => {
+  const attempts: AbortSignal[] = [];
+  const hang = (_: unknown, ending: AbortSignal): Promise<never> => untilAborted(never(), ending);
+  const reconnect = (ending: AbortSignal): Promise<never> => hang(attempts.push(ending), ending);
+  const store = gatherRequests({ readMany: hang, writeMany: hang, reconnect });
+  const joining = createStoreElector({ store, name: "cron", tickMs: 1_000, onError() {} });
+  await vi.advanceTimersByTimeAsync(30_000);
+  const countOpen = (): number => attempts.filter(({ aborted }) => !aborted).length;
+  expect(attempts.length).toBeGreaterThan(1);
+  expect(countOpen()).toBe(1);
+  await settle((await joining).close(), 10_000);
+  expect(countOpen()).toBe(0);
+});
+
 /** What a test can do to one connection. */
 interface Line {
   isSilent: boolean;
   refusesWrites: boolean;
 }
 
+/** What a test can do to all connections. */
+interface Network {
+  roundTripMs: number;
+  /** Whether the address leads to a primary that was demoted. Connections that are opened meanwhile stay there. */
+  isDemoted: boolean;
+}
+
 /** A leader with the default tick. A login takes three round trips. */
-async function leadOverLines(): Promise<{
+async function leadOverLines(keepsFailedLines = true): Promise<{
   readonly store: Store;
-  readonly network: { roundTripMs: number };
+  readonly network: Network;
   readonly lines: readonly Line[];
   readonly errors: readonly unknown[];
   readonly reign: AbortSignal;
 }> {
-  const [memory, network, lines, errors] = [new Memory(), { roundTripMs: 20 }, [] as Line[], [] as unknown[]];
+  const [memory, lines, errors] = [new Memory(), [] as Line[], [] as unknown[]];
+  const network: Network = { roundTripMs: 20, isDemoted: false };
   const own = new OwnConnection<Line>({
     async open(ending) {
+      const refusesWrites = network.isDemoted;
       await later(3 * network.roundTripMs);
       ending.throwIfAborted();
-      return lines[lines.push({ isSilent: false, refusesWrites: false }) - 1]!;
+      return lines[lines.push({ isSilent: false, refusesWrites }) - 1]!;
     },
     end: () => {},
-    isAnswer: () => true,
+    isAnswer: () => keepsFailedLines,
   });
   const ask = <T>(act: (line: Line) => Promise<T>, ending: AbortSignal): Promise<T[]> =>
     own.ask(
@@ -139,15 +162,32 @@ test("If the whole network becomes slower than a tick, the connection and the re
 });
 
 test("Any failure that repeats gets another connection: soon at first, and then rarely", async () => {
-  const { lines, reign } = await leadOverLines();
+  const { network, lines, reign } = await leadOverLines();
   lines[0]!.refusesWrites = true;
   await vi.advanceTimersByTimeAsync(3_000);
   expect([reign.aborted, lines.length]).toEqual([false, 2]);
-  for (let step = 0; step < 1_000; step++) {
-    lines.at(-1)!.refusesWrites = true;
-    await vi.advanceTimersByTimeAsync(35);
-  }
+  lines[1]!.refusesWrites = true;
+  network.isDemoted = true;
+  await vi.advanceTimersByTimeAsync(35_000);
   expect(lines.length).toBeLessThan(15);
+});
+
+test.each([
+  ["a failure ends its connection", false, false],
+  ["the connection is kept", true, false],
+  ["an observer opens a connection after each failure", false, true],
+])("A switchover of 1.5 ticks costs no reign, whenever in a tick it begins, if %s", async (_, keeps, hasObserver) => {
+  const { store, network, lines, reign } = await leadOverLines(keeps);
+  if (hasObserver) void createStoreObserver({ store, name: "cron", onError() {} });
+  for (let round = 0; round < 7; round++) {
+    network.isDemoted = true;
+    for (const line of lines) line.refusesWrites = true;
+    await vi.advanceTimersByTimeAsync(525);
+    network.isDemoted = false;
+    // Each round is a seventh of a tick longer than ten ticks.
+    await vi.advanceTimersByTimeAsync(3_025);
+  }
+  expect(reign.aborted).toBe(false);
 });
 
 test("A request with a longer tick on a silent connection costs no reign either", async () => {

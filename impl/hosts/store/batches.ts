@@ -40,6 +40,7 @@ export function gatherParts(
   const closeIfIdle = (): void => {
     if (!isClosing || waiting > 0) return;
     isClosing = false;
+    for (const queue of queues.values()) queue.stopReconnecting();
     for (const store of new Set([...queues.values()].map(({ store }) => store))) store.close?.();
   };
 

@@ -18,6 +18,7 @@ import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, type Naming, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
+import { atMost } from "./own-connection.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
 import { isOutdated, isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
 import { startHost } from "./start.ts";
@@ -479,11 +480,4 @@ function rememberLeadership(): Protocol<RecordLease> {
       return last.leadership;
     },
   };
-}
-
-/** Waits for a promise, but at most this number of milliseconds. */
-async function atMost(ms: number, promise: Promise<unknown>): Promise<void> {
-  let timeout: ReturnType<typeof setTimeout> | undefined;
-  await Promise.race([promise, new Promise((resolve) => (timeout = setTimeout(resolve, ms)))]);
-  clearTimeout(timeout);
 }

@@ -51,7 +51,7 @@ export class OwnConnection<Client> {
 
   /** Opens the connection for the next request. The present one stays if this fails, or if `signal` aborts. */
   async reconnect(signal: AbortSignal): Promise<void> {
-    signal.addEventListener("abort", () => this.#client !== null && this.#opening?.controller.abort());
+    signal.addEventListener("abort", () => this.#client !== null && this.#stopLogin());
     if (this.#next === null) await this.#logIn();
   }
 
@@ -87,9 +87,13 @@ export class OwnConnection<Client> {
 
   /** Ends the connection, or the login. The next request opens another one. */
   close(): void {
+    this.#stopLogin();
+    for (const client of [this.#client, this.#next]) if (client !== null) this.#drop(client, false);
+  }
+
+  #stopLogin(): void {
     this.#opening?.controller.abort(new HostError("store", "the store was closed during a login\nAsk again."));
     this.#opening = null;
-    for (const client of [this.#client, this.#next]) if (client !== null) this.#drop(client, false);
   }
 
   /**
@@ -173,4 +177,14 @@ export function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promi
 export function onAbort(signal: AbortSignal, then: () => unknown): void {
   if (signal.aborted) then();
   else signal.addEventListener("abort", then);
+}
+
+/** Waits for a promise, but at most for some milliseconds. */
+export async function atMost(ms: number, promise: Promise<unknown>): Promise<void> {
+  let timeout: ReturnType<typeof setTimeout> | undefined;
+  try {
+    await Promise.race([promise, new Promise((resolve) => (timeout = setTimeout(resolve, ms)))]);
+  } finally {
+    clearTimeout(timeout);
+  }
 }
