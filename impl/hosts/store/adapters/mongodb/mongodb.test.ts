@@ -23,7 +23,7 @@ test("A server that holds up all writes gets no split batches, although a new co
     throw Object.assign(new Error("operation exceeded time limit"), { code: 50 });
   };
   class Client {
-    readonly s = { url: "mongodb://simulated", options: {} };
+    readonly s = { options: { hosts: [] } };
     readonly connect = (): Promise<void> => later(loginMs);
     readonly close = async (): Promise<void> => {};
     readonly db = (): MongoDatabase => Object.assign({ command }, { client: this, databaseName: "test" });

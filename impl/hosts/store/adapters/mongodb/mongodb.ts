@@ -39,10 +39,12 @@ const mostNameBytes = 2_000;
  * Whatever the client's settings are, it uses the primary, and a write counts when a majority has it on disk.
  *
  * Elections use the pool of the client, and the renewals of up to 2,000 are one command. Once a command is overdue or
- * fails repeatedly, they move to a copy of the client. A command waits for each document that a transaction holds. It
- * is then split into 16, once a tick, unless the server holds up all writes. Other elections can
- * lose their reigns before the held documents are alone: if several are held, if the machine is busy, or if a process
- * has more than 256 elections. So keep this collection out of your transactions.
+ * fails repeatedly, they move to a copy of the client, which begins with the servers that the client knows. If the copy
+ * cannot connect, they use the client again, with a warning.
+ *
+ * A command waits for each document that a transaction holds. It is then split into 16, once a tick, unless the server
+ * holds up all writes. Other elections can lose their reigns before the held documents are alone: if several are held,
+ * if the machine is busy, or if a process has more than 256 elections. So keep this collection out of your transactions.
  *
  * @throws HostError `option` if the database or an option is wrong
  */
@@ -62,7 +64,7 @@ export function mongodb(database: MongoDatabase, options: MongoOptions = {}): St
       () => [batches, { timeoutMs }],
     );
     return endWithClient(
-      store,
+      { ...store, warnings: batches.warnings },
       "MongoDB",
       () => hasEnded(client as MongoClient),
       () => batches.close(),
@@ -135,7 +137,11 @@ class Collection implements BatchStore {
   constructor(database: MongoDatabase, name: string) {
     [this.#database, this.#name] = [database, name];
     const { client } = database as Partial<Database>;
-    this.#spare = client?.s?.url === undefined ? null : new SpareClient(createConnector(client));
+    this.#spare = client?.s?.options === undefined ? null : new SpareClient(createConnector(client), describe);
+  }
+
+  get warnings(): readonly Error[] {
+    return this.#spare?.warnings ?? [];
   }
 
   async reconnect(): Promise<void> {

@@ -1,69 +1,17 @@
-/** Connections of the packages `ioredis` and `redis` that are like the user's client. */
-import { hostTime } from "../../../portable/time.ts";
+/** The way of requests to Redis: which copy of the user's client carries them, and when it is replaced. */
 import { OwnConnection, untilAborted } from "../../own-connection.ts";
 import { SpareClient } from "../../spare-client.ts";
+import * as ioRedis from "./ioredis-copies.ts";
+import * as nodeRedis from "./node-redis-copies.ts";
+import { type Client, end, isCluster } from "./redis-client.ts";
 
 /** The way to a server. */
 export interface RedisLink<Connection> {
+  readonly warnings?: readonly Error[];
   ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal): Promise<T>;
   connect?(): Promise<unknown>;
   reconnect?(signal: AbortSignal): Promise<unknown>;
   close?(): void;
-}
-
-/** The parts of both packages that are used to copy a client. */
-export interface Client {
-  readonly isCluster?: boolean;
-  readonly status?: string;
-  readonly isOpen?: boolean;
-  readonly socketEpoch?: number;
-  readonly options?: {
-    readonly socket?: object;
-    readonly password?: unknown;
-    readonly db?: number;
-    readonly name?: string;
-    readonly sentinels?: readonly { readonly host?: string; readonly port?: number }[] | null;
-    readonly sentinelUsername?: string;
-    readonly sentinelPassword?: string;
-    readonly sentinelTLS?: object;
-    readonly sentinelCommandTimeout?: number;
-  };
-  /** The state of a connection of `ioredis`. */
-  readonly condition?: { readonly select?: number } | null;
-  duplicate(...overrides: readonly object[]): Client;
-  on(event: "error" | "end", listener: (error: unknown) => void): unknown;
-  on(event: "message", listener: (channel: unknown, message: unknown) => void): unknown;
-  connect(): Promise<unknown>;
-  call(...command: readonly string[]): Promise<unknown>;
-  disconnect(): unknown;
-  /** Closes a connection of the package `redis` at once. */
-  destroy?(): unknown;
-}
-
-/** The passwords of a client. */
-export function listSecrets(client: object): readonly unknown[] {
-  const { options } = client as Client;
-  return [options?.password, options?.sentinelPassword];
-}
-
-/** The database that a client of `ioredis` has selected now. The package `redis` does not tell. */
-export function findDatabase(client: object): number | undefined {
-  return (client as Client).condition?.select ?? (client as Client).options?.db;
-}
-
-/** Whether a client is that of a cluster. */
-export function isCluster(client: object): boolean {
-  return (client as Client).isCluster === true || "masters" in client;
-}
-
-/** Returns a function that tells whether a client is closed. One that was never opened is not. */
-export function watchEnd(original: object): () => boolean {
-  const client = original as Client;
-  let wasOpen = client.isOpen === true;
-  return () => {
-    wasOpen ||= client.isOpen === true || (client.socketEpoch ?? 0) > 0;
-    return client.status === "end" || (wasOpen && client.isOpen === false);
-  };
 }
 
 /**
@@ -76,42 +24,58 @@ export function isReply(error: unknown): boolean {
   );
 }
 
-/** A connection with the settings of a client; `null` if this is impossible. */
-export function linkBeside<Connection extends object>(
+/** Whether a client can be copied. A pool or a wrapper cannot. */
+export function canCopy(client: object): boolean {
+  return typeof (client as Client).duplicate === "function";
+}
+
+/** Whether a copy of a client finds its servers by itself, and outlasts the failure of one. */
+export function findsServers(client: object): boolean {
+  return isCluster(client) || nodeRedis.isSentinel(client);
+}
+
+/**
+ * Opens a connection to the primary of a client that is not that of a cluster.
+ *
+ * @param settings - further options for `ioredis`
+ * @param sentinels - those of the client, if it is of `ioredis` and has any
+ */
+export function openPrimary(
+  client: Client,
+  settings: object,
+  sentinels: ioRedis.Sentinels | null,
+  signal: AbortSignal,
+  lost: () => void,
+): Promise<Client> {
+  if (sentinels !== null) return sentinels.openPrimary(settings, signal, lost);
+  if ("defineCommand" in client) return ioRedis.openServer(client, settings, signal, lost);
+  if (nodeRedis.isSentinel(client)) return nodeRedis.openSentinel(client, signal, lost);
+  return nodeRedis.openServer(client, signal, lost);
+}
+
+/** One connection to the primary, which is replaced after each failure. */
+export function linkToPrimary<Connection extends object>(
   original: Connection,
-  database: number | undefined,
-  timeoutMs: number | undefined,
-): RedisLink<Connection> | null {
+  database?: number,
+  timeoutMs?: number,
+): RedisLink<Connection> {
   const client = original as unknown as Client;
-  if (typeof client.duplicate !== "function") return null;
-  if (isCluster(client)) return linkBesideCluster(original);
-  const sentinels = Array.isArray(client.options?.sentinels) ? new Sentinels(client) : null;
-  const isIoRedis = "defineCommand" in client;
+  const sentinels = ioRedis.findSentinels(client);
   const selected = database === undefined ? {} : { db: database };
-  /** The primary as the sentinels named it before the connection was opened. */
-  let primary: string | null = null;
   const own = new OwnConnection<Client>(
     {
-      async open(signal, lost) {
-        await sentinels?.check();
-        signal.throwIfAborted();
-        const named = sentinels?.primary ?? null;
-        // It is replaced after a failure, so it need not reconnect. `socketTimeout` of `redis` would end it while idle.
-        const settings = isIoRedis
-          ? { ...withoutRetries, ...sentinels?.listSettings() }
-          : { socket: { ...client.options?.socket, socketTimeout: 0, reconnectStrategy: false, signal } };
-        const connection = await logIn(client.duplicate({ ...settings, ...selected }), signal, lost);
-        primary = named;
-        return connection;
+      open: (signal, lost) => openPrimary(client, selected, sentinels, signal, lost),
+      end(connection, hasFailed) {
+        if (hasFailed) sentinels?.close();
+        return end(connection);
       },
-      end,
       isAnswer: isReply,
     },
     timeoutMs,
   );
   return {
     async connect() {
-      if (sentinels !== null && primary !== sentinels.primary) own.close();
+      if (sentinels?.hasMoved) own.close();
       await own.connect();
       void sentinels?.check();
     },
@@ -124,17 +88,24 @@ export function linkBeside<Connection extends object>(
   };
 }
 
-/** A copy of the client of a cluster. It connects to a node only when it needs it, since another one may hang. */
-function linkBesideCluster<Connection extends object>(original: Connection): RedisLink<Connection> {
+/** A copy of a client that finds its servers by itself. The user's client serves while there is none. */
+export function linkToServers<Connection extends object>(
+  original: Connection,
+  describe: (error: unknown) => Error,
+): RedisLink<Connection> {
   const client = original as unknown as Client;
-  const copy = (): Client =>
-    client.isCluster === true
-      ? client.duplicate([], { lazyConnect: true, enableReadyCheck: false, clusterRetryStrategy: () => 100 })
-      : client.duplicate({ minimizeConnections: true, useReplicas: false });
-  const spare = new SpareClient<Client>({ open: (signal) => logIn(copy(), signal, () => {}), end });
+  const open = (signal: AbortSignal): Promise<Client> => {
+    if (!isCluster(client)) return nodeRedis.openSentinel(client, signal, () => {});
+    return client.isCluster === true ? ioRedis.openCluster(client, signal) : nodeRedis.openCluster(client, signal);
+  };
+  const spare = new SpareClient<Client>({ open, end }, describe);
   return {
+    warnings: spare.warnings,
     async connect() {
-      if (spare.client === null) spare.reconnect().catch(() => {});
+      if (spare.client !== null) return;
+      // A client that the program has not opened cannot serve.
+      if (client.isOpen === false) await spare.reconnect();
+      else spare.reconnect().catch(() => {});
     },
     reconnect: () => spare.reconnect(),
     ask: (use, signal) => {
@@ -144,92 +115,4 @@ function linkBesideCluster<Connection extends object>(original: Connection): Red
     },
     close: () => spare.close(),
   };
-}
-
-export const withoutRetries: object = { lazyConnect: true, retryStrategy: () => null, disconnectTimeout: 10 };
-
-/** Connects a copy of a client. It calls `lost` if the connection breaks. */
-export async function logIn(connection: Client, signal: AbortSignal, lost: () => void): Promise<Client> {
-  // `connect` of `ioredis` only says that the connection is closed. The reason comes as an event.
-  let reason: unknown;
-  connection.on("error", (error) => {
-    reason ??= error;
-    lost();
-  });
-  connection.on("end", lost);
-  try {
-    await untilAborted(connection.connect(), signal);
-    // `ioredis` would go on in the database 0 if it may not select another one.
-    if ((reason as { command?: { name?: string } } | undefined)?.command?.name === "select") throw reason;
-    return connection;
-  } catch (error) {
-    end(connection).catch(() => {});
-    throw reason ?? error;
-  }
-}
-
-/** Closes a connection at once. */
-export async function end(connection: Client): Promise<void> {
-  await (connection.destroy === undefined ? connection.disconnect() : connection.destroy());
-}
-
-/** How long a sentinel may take to answer, in milliseconds. */
-const sentinelMs = 1_000;
-
-/**
- * Asks the sentinels of an `ioredis` client who the primary is. After a planned failover the old one
- * accepts writes for about ten seconds more, and its clients do not notice.
- */
-class Sentinels {
-  /** The last answer; `null` before the first. */
-  primary: string | null = null;
-  readonly #client: Client;
-  readonly #own: OwnConnection<Client>;
-  /** The sentinel that is asked comes first. */
-  #addresses: readonly { readonly host?: string; readonly port?: number }[];
-  #checking: { readonly done: Promise<void>; readonly controller: AbortController } | null = null;
-
-  constructor(client: Client) {
-    const { sentinels, sentinelUsername: username, sentinelPassword: password, sentinelTLS: tls } = client.options!;
-    [this.#client, this.#addresses] = [client, sentinels!];
-    const plain = { ...withoutRetries, sentinels: null, enableReadyCheck: false, db: 0, username, password, tls };
-    this.#own = new OwnConnection({
-      open: (signal, lost) => {
-        this.#addresses = [...this.#addresses.slice(1), ...this.#addresses.slice(0, 1)];
-        return logIn(client.duplicate({ ...plain, port: 26_379, ...this.#addresses[0] }), signal, lost);
-      },
-      end,
-    });
-  }
-
-  /** The settings with which a client asks the same sentinel first, and reports a failure. */
-  listSettings(): object {
-    const { sentinelCommandTimeout = 5 * sentinelMs } = this.#client.options!;
-    return { sentinels: [...this.#addresses], role: "master", sentinelRetryStrategy: null, sentinelCommandTimeout };
-  }
-
-  /** Updates `primary`. Without an answer it stays, so that elections go on while the sentinels are down. */
-  check(): Promise<void> {
-    if (this.#checking !== null) return this.#checking.done;
-    const controller = new AbortController();
-    const cancel = hostTime.wait(sentinelMs, () => controller.abort());
-    const command = ["sentinel", "get-master-addr-by-name", this.#client.options!.name ?? ""];
-    const asking = this.#own.ask((sentinel) => sentinel.call(...command), controller.signal);
-    const done = untilAborted(asking, controller.signal)
-      .then((address) => {
-        if (Array.isArray(address)) this.primary = address.join(":");
-      })
-      .catch(() => {})
-      .finally(() => {
-        cancel();
-        this.#checking = null;
-      });
-    this.#checking = { done, controller };
-    return done;
-  }
-
-  close(): void {
-    this.#checking?.controller.abort();
-    this.#own.close();
-  }
 }

@@ -11,7 +11,8 @@
 import { HostError } from "../../../portable/error.ts";
 import { hostTime } from "../../../portable/time.ts";
 import { untilAborted } from "../../own-connection.ts";
-import { isCluster, linkBeside, type RedisLink } from "./redis-connection.ts";
+import { isCluster } from "./redis-client.ts";
+import { canCopy, linkToPrimary, type RedisLink } from "./redis-connection.ts";
 
 /** Fields of `INFO`, or parameters of `CONFIG GET`, by their names. */
 type Fields = Readonly<Record<string, string | undefined>>;
@@ -44,6 +45,8 @@ export class Durability {
   readonly #client: object;
   /** What each server has said outside a script, by its `run_id`. That takes a login, so it is asked only once. */
   readonly #answers = new Map<string, Promise<Fields>>();
+  /** Ends the questions outside a script. */
+  #closing = new AbortController();
 
   constructor(client: object) {
     this.#client = client;
@@ -60,7 +63,7 @@ export class Durability {
     const loss = hasTold ? judge(info) : null;
     if (loss !== null) return loss;
     const server = info["run_id"] ?? "";
-    const asking = this.#answers.get(server) ?? askDirectly(this.#client, key, !hasTold);
+    const asking = this.#answers.get(server) ?? askDirectly(this.#client, key, !hasTold, this.#closing.signal);
     this.#answers.set(server, asking);
     let isFit = false;
     try {
@@ -71,6 +74,11 @@ export class Durability {
       // The operator may correct the server before the next call.
       if (!isFit) this.#answers.delete(server);
     }
+  }
+
+  close(): void {
+    this.#closing.abort(new HostError("store", "the store was closed during a question\nAsk again."));
+    this.#closing = new AbortController();
   }
 }
 
@@ -102,13 +110,15 @@ function judge(fields: Fields): string | null {
  * @param needsInfo - whether the script has got no `INFO`
  * @throws HostError `store` if it takes too long
  */
-async function askDirectly(client: object, key: string, needsInfo: boolean): Promise<Fields> {
-  const own = isCluster(client) ? null : linkBeside(client, undefined, undefined);
+async function askDirectly(client: object, key: string, needsInfo: boolean, closing: AbortSignal): Promise<Fields> {
+  const own = canCopy(client) && !isCluster(client) ? linkToPrimary(client) : null;
   const link: RedisLink<object> = own ?? { ask: (use) => use(client) };
   const controller = new AbortController();
   const { signal } = controller;
   const late = `Redis has not told its settings within ${mostDirectMs} ms\nCheck that it runs, and accepts connections.`;
   const cancel = hostTime.wait(mostDirectMs, () => controller.abort(new HostError("store", late)));
+  const stop = (): void => controller.abort(closing.reason);
+  closing.addEventListener("abort", stop);
   const ask = (command: readonly string[]): Promise<unknown> => {
     const answer = link.ask((connection) => send(connection as Client, key, command), signal).catch(() => null);
     return untilAborted(answer, signal);
@@ -118,6 +128,7 @@ async function askDirectly(client: object, key: string, needsInfo: boolean): Pro
     return { ...info, ...parseConfig(await ask(["config", "get", syncPattern])) };
   } finally {
     cancel();
+    closing.removeEventListener("abort", stop);
     own?.close?.();
   }
 }

@@ -1,7 +1,9 @@
 /** One connection for each client of Redis, which hears when a lease is given back. */
 import { onAbort } from "../../own-connection.ts";
 import { Releases } from "../../releases.ts";
-import { end, isCluster, logIn, type Client as RedisClient, watchEnd, withoutRetries } from "./redis-connection.ts";
+import { findSentinels } from "./ioredis-copies.ts";
+import { end, isCluster, type Client as RedisClient, watchEnd } from "./redis-client.ts";
+import { openPrimary } from "./redis-connection.ts";
 
 /** The channel of all elections. A cluster and the replicas of a primary pass its messages to all their clients. */
 export const releaseChannel = "interregnum:released";
@@ -27,7 +29,7 @@ export function findReleases(original: object): Releases {
     const ended = new Promise<void>((resolve) => {
       lost = resolve;
     });
-    const connection = (await logIn(copy(original as Client, signal), signal, lost)) as Client;
+    const connection = (await open(original as Client, signal, lost)) as Client;
     onAbort(signal, () => void end(connection).catch(() => {}));
     const hear = (topic: unknown): void => releases.wake(String(topic));
     const isIoRedis = "defineCommand" in connection;
@@ -45,16 +47,17 @@ export function findReleases(original: object): Releases {
   return releases;
 }
 
-/** A client that does not reconnect by itself. For a cluster, it connects to one node. */
-function copy(original: Client, signal: AbortSignal): RedisClient {
+/** Opens a connection to the primary, or to one node of a cluster. */
+async function open(original: Client, signal: AbortSignal, lost: () => void): Promise<RedisClient> {
   const nodes = !isCluster(original)
     ? [original]
     : (original.nodes?.("master") ?? original.masters!.flatMap(({ client }) => client ?? []));
   const client = nodes[Math.floor(Math.random() * nodes.length)];
   if (client === undefined) throw new RangeError("the client of the cluster knows no node yet");
-  return client.duplicate(
-    "defineCommand" in client
-      ? { ...withoutRetries, keepAlive: 10_000, sentinelRetryStrategy: null, failoverDetector: false }
-      : { socket: { ...client.options?.socket, socketTimeout: 0, reconnectStrategy: false, signal } },
-  );
+  const sentinels = findSentinels(client);
+  try {
+    return await openPrimary(client, { keepAlive: 10_000 }, sentinels, signal, lost);
+  } finally {
+    sentinels?.close();
+  }
 }

@@ -6,15 +6,8 @@ import { gatherParts } from "../../batches.ts";
 import { untilAborted } from "../../own-connection.ts";
 import { topicOf } from "../../releases.ts";
 import { describeForeignRecord, type Store } from "../../store.ts";
-import {
-  findDatabase,
-  isCluster,
-  isReply,
-  linkBeside,
-  listSecrets,
-  type RedisLink,
-  watchEnd,
-} from "./redis-connection.ts";
+import { findDatabase, isCluster, listSecrets, watchEnd } from "./redis-client.ts";
+import { canCopy, findsServers, isReply, linkToPrimary, linkToServers, type RedisLink } from "./redis-connection.ts";
 import { Durability, infoScript } from "./redis-durability.ts";
 import { findReleases, releaseChannel } from "./redis-releases.ts";
 
@@ -101,8 +94,11 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * A job refuses a server that can lose a confirmed write, unless it has `allowTwoRunsOnDataLoss`.
  *
  * With `sentinels` of `ioredis`, a further connection asks a sentinel for the primary in each tick. While none
- * answers, elections stay with their primary. A client from `createSentinel` of `redis` is used directly, without
- * wake-ups, and follows the events of a sentinel.
+ * answers, elections stay with their primary. A client from `createSentinel` of `redis` is copied, and the copy follows
+ * the events of a sentinel.
+ *
+ * A copy begins with the nodes or sentinels that the client knows by then. While the copy for a cluster or for
+ * `createSentinel` cannot connect, elections use the client itself, with a warning.
  *
  * @throws HostError `option` if the client or an option is wrong
  */
@@ -117,32 +113,47 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
   const database = findDatabase(client);
   const make = (): Store => {
-    const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
-    const link = own ?? { ask: (use) => use(client) };
-    const batches = makeBatches(client, link);
+    const own = ownConnection && canCopy(client) ? linkBeside(client, database, timeoutMs) : null;
+    const link: Link = own ?? { ask: (use) => use(client) };
+    const durability = new Durability(client);
+    const close = (): void => {
+      link.close?.();
+      durability.close();
+    };
+    const batches = { ...makeBatches(client, link), close };
     // In a cluster, no key waits for the node of another.
     const parts = gatherParts(isCluster(client) ? (key) => key : () => "", () => [batches, { timeoutMs, size: 1_000 }]);
-    const store = { ...parts, findDataLoss: makeLossFinder(client, link) };
+    const store = { ...parts, warnings: link.warnings ?? [], findDataLoss: makeLossFinder(client, link, durability) };
     if (own === null) return store;
     const releases = findReleases(client);
     const watchReleases: Store["watchReleases"] = (key, wake) => releases.watch(topicOf(key), wake);
     return endWithClient({ ...store, watchReleases }, "Redis", watchEnd(client), () => {
-      own.close!();
+      close();
       releases.restart();
     });
   };
   return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
 }
 
-type Link = RedisLink<IoRedisClient | NodeRedisClient>;
+type Client = IoRedisClient | NodeRedisClient;
+type Link = RedisLink<Client>;
+
+/** A client from `createCluster` of the package `redis`. */
+interface NodeRedisCluster extends NodeRedisClient {
+  sendCommand(key: string, isReadOnly: boolean, command: readonly string[]): Promise<unknown>;
+}
+
+function linkBeside(client: Client, database: number | undefined, timeoutMs: number | undefined): Link {
+  if (findsServers(client)) return linkToServers(client, (error) => describeError(client, error));
+  return linkToPrimary(client, database, timeoutMs);
+}
 
 function describeError(client: object, error: unknown): Error {
   const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
   return describeFailure("Redis", error, remedy, listSecrets(client));
 }
 
-function makeLossFinder(client: object, link: Link): NonNullable<Store["findDataLoss"]> {
-  const durability = new Durability(client);
+function makeLossFinder(client: object, link: Link, durability: Durability): NonNullable<Store["findDataLoss"]> {
   return async (key, signal) => {
     // A job that gives up must not end the connection, which elections share. So the link does not get its signal.
     const asking = link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal);
@@ -169,7 +180,6 @@ function makeBatches(client: object, link: Link): BatchStore {
   return {
     connect: async () => link.connect?.().catch((error: unknown) => Promise.reject(describe(error))),
     reconnect: async (signal) => link.reconnect?.(signal),
-    close: () => link.close?.(),
     async readMany(keys, signal) {
       const items = keys.map((key) => [key]);
       return (await run(readScript, items, signal)).map((answer, index) => {
@@ -193,14 +203,13 @@ function makeBatches(client: object, link: Link): BatchStore {
   };
 }
 
-async function evaluate(
-  connection: IoRedisClient | NodeRedisClient,
-  script: string,
-  [key, ...values]: readonly string[],
-): Promise<unknown> {
-  return "defineCommand" in connection
-    ? connection.eval(script, 1, key!, ...values)
-    : connection.eval(script, { keys: [key!], arguments: values });
+async function evaluate(connection: Client, script: string, [key, ...values]: readonly string[]): Promise<unknown> {
+  if ("defineCommand" in connection) return connection.eval(script, 1, key!, ...values);
+  // In version 4, which has no `destroy`, `eval` does not find the node of its key. Later, only it adds `keyPrefix`.
+  if (isCluster(connection) && !("destroy" in connection)) {
+    return (connection as NodeRedisCluster).sendCommand(key!, false, ["EVAL", script, "1", key!, ...values]);
+  }
+  return connection.eval(script, { keys: [key!], arguments: values });
 }
 
 /**
