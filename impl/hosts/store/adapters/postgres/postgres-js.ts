@@ -153,8 +153,7 @@ function createConnector(
         ...settings,
         ...{ max: 1, min: 0, idle_timeout: null, max_lifetime: null, fetch_types: false, types: {} },
         ...{ parameters: {}, shared: { retries: 0, typeArrayMap: {} }, transform: { column: {}, value: {}, row: {} } },
-        // With several hosts, the client must choose among them.
-        socket: settings.socket === undefined && settings.host.length > 1 ? undefined : sockets.open,
+        socket: sockets.open,
         onnotice: () => {},
         onnotify: (channel: string, payload: string) => news?.hear(channel, payload),
         onclose() {
@@ -199,31 +198,43 @@ function createConnector(
 class Sockets {
   readonly #settings: Settings;
   readonly #sockets: Socket[] = [];
-  #left = 3;
+  #turns = 0;
+  #isDestroyed = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
   }
 
+  /** Version 4 names the host and the port after its settings. Version 3 gets each host in turn. */
   readonly open = async (...place: unknown[]): Promise<Socket> => {
-    const { host, port, path, socket: custom } = this.#settings;
-    this.#left -= custom === undefined ? 1 : 1 / host.length;
-    if (this.#left < 0) throw new Error("the connection was closed during the login");
-    const socket = custom ? await custom(...place) : path ? connect(path) : connect(port[0]!, host[0]);
+    const { host: hosts, port: ports, path, socket: custom } = this.#settings;
+    const turn = this.#turns++;
+    if (this.#isDestroyed || turn >= 3 * hosts.length) throw new Error("the connection was closed during the login");
+    const [, host = hosts[turn % hosts.length]!, port = ports[turn % ports.length]!] = place as [
+      object,
+      string?,
+      number?,
+    ];
+    const socket = custom ? await custom(...place) : path ? connect(path) : connect(port, host);
     this.#sockets.push(socket);
     if (custom) return socket;
-    await new Promise((resolve, reject) => {
-      socket.once("connect", resolve).on("error", reject);
-      socket.once("close", () => reject(new Error("the connection was closed during the login")));
-    });
+    // Version 3 turns to its next host only if it sees a socket fail.
+    if (place.length > 1 || hosts.length === 1) await awaitConnection(socket);
     // The client reads the name for TLS from here.
-    return Object.assign(socket.setNoDelay(), { host: host[0], port: port[0] });
+    return Object.assign(socket.setNoDelay(), { host, port });
   };
 
   destroy(afterMs: number): void {
-    this.#left = 0;
+    this.#isDestroyed = true;
     setTimeout(() => {
       for (const socket of this.#sockets) socket.destroy();
     }, afterMs).unref();
   }
+}
+
+function awaitConnection(socket: Socket): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    socket.once("connect", resolve).on("error", reject);
+    socket.once("close", () => reject(new Error("the connection was closed during the login")));
+  });
 }

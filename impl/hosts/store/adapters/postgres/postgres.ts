@@ -47,9 +47,9 @@ const foreignFunctions = ["escapeId", "getDialect", "createQueryRunner", "execPr
  * A table of PostgreSQL as the store of an election. Many elections share one table.
  *
  * @remarks
- * All elections of a pool share one connection beside it. If the server has no free connection, they use the pool. A
- * statement that is given up is cancelled in the server, also if it waits for a lock or a standby. The next connection
- * ends a backend that a broken network has left behind.
+ * All elections of a pool share one connection beside it. If the server has no free connection, they use the pool,
+ * with a warning. A statement that is given up is cancelled in the server, also if it waits for a lock or a standby.
+ * The next connection ends a backend that a broken network has left behind.
  *
  * With a `Pool`, that connection has its settings. `onConnect`, `verify` and the listeners of `connect` and `acquire`
  * run on it once. With a `Client`, it has the connection parameters, and the `search_path` and role of the first
@@ -110,7 +110,12 @@ function linkBeside(
   /** Whether the password with which a client has logged in is no longer valid, as a token after its time. */
   let hasExpired = false;
   const fallBack = (error: unknown): true => {
-    if (codeOf(error) === "53300") return true;
+    if (codeOf(error) === "53300") {
+      news.warn(
+        "PostgreSQL has no free connection for elections, so they use your pool, and a busy pool can cost the lead\nClose other connections, or raise max_connections.",
+      );
+      return true;
+    }
     if (!/^28/.test(codeOf(error)) || !isUsableClient(pool) || hasPasswordFunction(pool)) throw error;
     hasExpired = true;
     news.warn(
