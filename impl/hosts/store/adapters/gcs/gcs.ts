@@ -4,7 +4,8 @@ import { checkClient, codeOf, describeFailure, markPlace, readAdapterOptions } f
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, formatMetadata, locateObject, objectTickMs, parseMetadata } from "../../objects.ts";
 import { untilAborted } from "../../own-connection.ts";
-import { type Store, ticksOfRequests } from "../../store.ts";
+import type { Store } from "../../store.ts";
+import { type Sender, sendOnce } from "./gcs-request.ts";
 
 /** The methods of a `Bucket` of the package `@google-cloud/storage` that are used. */
 export interface GcsBucket {
@@ -25,11 +26,9 @@ interface Resource {
   readonly metadata?: Readonly<Record<string, string>>;
 }
 
-/** The parts of a `File` that are used. Version 7 has `interceptors`, and version 9 a `storageTransport`. */
-interface File {
+/** The parts of a `File` that are used. */
+interface File extends Sender {
   readonly metadata: Resource;
-  readonly interceptors?: { request(options: object): object }[];
-  storageTransport?: { makeRequest(options: object, done?: unknown): unknown };
   getMetadata(): Promise<readonly [Resource]>;
   setMetadata(resource: Resource, preconditions: object): Promise<readonly [Resource]>;
   createWriteStream(options: object): NodeJS.WritableStream;
@@ -61,29 +60,30 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
   const { prefix = "interregnum/" } = readAdapterOptions("gcs", options, { prefix: "string" });
   checkPrefix("gcs", prefix);
   const findPath = (election: string): string => locateObject("Google Cloud Storage", prefix, election, ".lease");
-  const locate = (election: string, signal: AbortSignal): File =>
-    limitRequests(bucket.file(findPath(election)) as File, signal);
+  const locate = (election: string): File => bucket.file(findPath(election)) as File;
 
   const read: Store["read"] = async (election, signal) => {
-    const [found] = await untilAborted(locate(election, signal).getMetadata(), signal).catch((error: unknown) =>
+    const asking = sendOnce(locate(election), signal, (file) => file.getMetadata());
+    const [found] = await asking.catch((error: unknown) =>
       isMissing(error) ? [null] : Promise.reject(describe(error)),
     );
     return found === null ? null : parseMetadata(election, found.metadata ?? {}, versionOf(found));
   };
 
   const write: Store["write"] = async (election, record, over, signal) => {
-    const [file, metadata] = [locate(election, signal), formatMetadata(checkLabel("Google Cloud Storage", record))];
+    const metadata = formatMetadata(checkLabel("Google Cloud Storage", record));
     // The second number begins again in a new object, so it says nothing without the first.
     const [, ifGenerationMatch, ifMetagenerationMatch] = /^(\d+)\.(\d+)$/.exec(over ?? "") ?? [];
     if (over !== null && ifGenerationMatch === undefined) return null;
-    const send = async (): Promise<Resource> =>
+    const send = async (file: File): Promise<Resource> =>
       over === null
         ? create(file, metadata)
         : (await file.setMetadata({ metadata }, { ifGenerationMatch, ifMetagenerationMatch }))[0];
     for (let attempt = 1; ; attempt++) {
       signal.throwIfAborted();
+      const sending = sendOnce(locate(election), signal, send);
       try {
-        return versionOf(await untilAborted(send(), signal));
+        return versionOf(await sending);
       } catch (error) {
         if (codeOf(error) === "412" || (over !== null && isMissing(error))) return null;
         // 409: another write is under way.
@@ -96,22 +96,6 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
   };
 
   return markPlace(bucket, ["gcs", prefix], { defaultTickMs: objectTickMs, checkName: findPath, read, write });
-}
-
-/** The client would repeat a request for minutes. An election asks again by itself. */
-function limitRequests(file: File, signal: AbortSignal): File {
-  const { storageTransport: transport } = file;
-  if (transport === undefined) {
-    // This version cannot abort a request. After a lease, no answer is needed.
-    const timeout = 6 * (ticksOfRequests.get(signal) ?? objectTickMs) + 100;
-    file.interceptors?.push({ request: (options) => ({ ...options, timeout, maxRetries: 0 }) });
-  } else {
-    file.storageTransport = {
-      makeRequest: (options, done) =>
-        transport.makeRequest({ ...options, signal, retryConfig: { retry: 0, noResponseRetries: 0 } }, done),
-    };
-  }
-  return file;
 }
 
 /** The generation 0 means that there must be no object. A failed validation would delete it. */
