@@ -24,6 +24,12 @@ const servers: readonly Need[] = ["debian", "conda", "stores"];
 
 const suites: readonly Suite[] = [
   { name: "servers/rules", paths: ["impl/hosts/test/stores/stores.test.ts"], hasRealClocks: true, needs: servers },
+  {
+    name: "servers/topologies",
+    paths: ["impl/hosts/test/stores/topologies.test.ts"],
+    hasRealClocks: true,
+    needs: servers,
+  },
   { name: "servers/stores", paths: ["impl/hosts/test/stores/"], hasRealClocks: true, needs: [...servers, "tools"] },
   {
     name: "servers/processes",

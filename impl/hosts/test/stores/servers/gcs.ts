@@ -79,6 +79,15 @@ export async function startGcs(): Promise<GcsServer> {
     return [200, { name, ...after }];
   };
 
+  let isPaused = false;
+  const pause: Server["pause"] = () => {
+    isPaused = true;
+    return {
+      resume() {
+        isPaused = false;
+      },
+    };
+  };
   const server = createServer((request, response) => {
     const respond = (body: string): void => {
       const [status, content] = answer(request, body);
@@ -86,7 +95,7 @@ export async function startGcs(): Promise<GcsServer> {
       response.writeHead(status, { "content-type": "application/json" });
       response.end(typeof content === "string" ? content : JSON.stringify(content));
     };
-    text(request).then(respond, () => {});
+    if (!isPaused) text(request).then(respond, () => {});
   });
   const kill = async (): Promise<void> => {
     const closed = new Promise((resolve) => server.close(resolve));
@@ -95,7 +104,7 @@ export async function startGcs(): Promise<GcsServer> {
   };
   const port = await freePort();
   const start = async (): Promise<void> => void (await once(server.listen(port, "127.0.0.1"), "listening"));
-  const standIn: GcsServer = { port, requests: [], leastPauseMs: 0, failure: null, start, kill, close: kill };
+  const standIn: GcsServer = { port, requests: [], leastPauseMs: 0, failure: null, start, kill, pause, close: kill };
   await start();
   return standIn;
 }

@@ -11,6 +11,8 @@ export interface TestProxy {
   strand(): void;
   /** Closes every connection, and forwards new ones to another port. */
   redirect(port: number): void;
+  /** Forwards new connections to another port, like a name that has moved. The current ones stay where they are. */
+  move(port: number): void;
   /** Forwards this many more bytes from the server, and then closes their connection. */
   cutAfter(bytes: number): void;
   /** By how many milliseconds each answer is late. */
@@ -89,6 +91,9 @@ export async function startProxy(
     },
     cutAfter(bytes) {
       left = bytes;
+    },
+    move(to) {
+      port = to;
     },
     redirect(to) {
       port = to;

@@ -1,5 +1,5 @@
 /** Real servers for tests. Each uses a free port of this machine and its own data directory. */
-import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, execFile, execFileSync, spawn, spawnSync } from "node:child_process";
 import { accessSync, chownSync, constants, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -12,6 +12,8 @@ export interface Server {
   readonly port: number;
   /** Kills it, as `kill -9` does. */
   kill(): Promise<void>;
+  /** Stops its processes, as `kill -STOP` does: it accepts connections, and neither answers nor closes them. */
+  pause(): { resume(): void };
   /** Starts it, and returns when it accepts connections. */
   start(): Promise<void>;
   /** Kills it, and removes its data. */
@@ -138,27 +140,34 @@ export function hasZooKeeper(): boolean {
   return programOf("java") !== null && existsSync(zooKeeperJar);
 }
 
-/** A ZooKeeper with one server. */
-export async function startZooKeeper(): Promise<Server> {
+/**
+ * A server of ZooKeeper, which is alone by default.
+ *
+ * @param member - its number in an ensemble, and the settings that list the members
+ */
+export async function startZooKeeper(member?: { readonly id: number; readonly settings: object }): Promise<Server> {
   const directory = newDirectory("zookeeper");
   const settings = { dataDir: directory, clientPortAddress: "127.0.0.1", tickTime: 2000, "admin.enableServer": false };
+  if (member !== undefined) writeFileSync(join(directory, "myid"), `${member.id}`);
   // Many servers run for a short time, so this one gets little memory and skips the optimising compiler.
   const java = ["-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", zooKeeperJar];
   return started(
     directory,
     (port) => {
       const file = join(directory, "zoo.cfg");
-      const lines = Object.entries({ ...settings, clientPort: port }).map(([name, value]) => `${name}=${value}`);
+      const all = { ...settings, ...member?.settings, clientPort: port };
+      const lines = Object.entries(all).map(([name, value]) => `${name}=${value}`);
       writeFileSync(file, lines.join("\n"));
       const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
       return spawn(programOf("java")!, [...java, main, file], { stdio: "ignore" });
     },
-    servesZooKeeper,
+    // It accepts connections some time before it is ready.
+    async (port) => (await describeZooKeeper(port)).includes("Mode: "),
   );
 }
 
-/** Whether ZooKeeper is ready. It accepts connections some time before that. */
-function servesZooKeeper(port: number): Promise<boolean> {
+/** The answer of ZooKeeper to `srvr`; empty if there is none. */
+export function describeZooKeeper(port: number): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1", () => socket.write("srvr"));
     let answer = "";
@@ -168,7 +177,7 @@ function servesZooKeeper(port: number): Promise<boolean> {
     // A connection that came too early is never answered.
     socket.setTimeout(200, () => socket.destroy());
     socket.on("error", () => {});
-    socket.once("close", () => resolve(answer.includes("Mode: ")));
+    socket.once("close", () => resolve(answer));
   });
 }
 
@@ -213,6 +222,18 @@ export async function started(
       const ended = new Promise((resolve) => killed.once("exit", resolve));
       killed.kill("SIGKILL");
       await ended;
+    },
+    pause() {
+      const parent = child!.pid!;
+      process.kill(parent, "SIGSTOP");
+      // PostgreSQL has a process for each connection.
+      const children = spawnSync("pgrep", ["-P", `${parent}`], { encoding: "utf8" }).stdout.match(/\d+/g) ?? [];
+      for (const pid of children) process.kill(Number(pid), "SIGSTOP");
+      return {
+        resume() {
+          for (const pid of [...children, parent]) process.kill(Number(pid), "SIGCONT");
+        },
+      };
     },
     async start() {
       child = run(port);

@@ -21,6 +21,13 @@ export async function askMongodb<Answer>(port: number, command: object, database
   return (own.db(database).command(command) as Promise<Answer>).finally(() => own.close());
 }
 
+/** Keeps a pool of two connections busy until its client is closed. */
+export async function occupyMongoClient(own: MongoClient): Promise<Repair> {
+  const sleep = (): Promise<unknown> => own.db("admin").command({ sleep: 1, secs: 600, lock: "none" });
+  for (const _ of [1, 2]) sleep().catch(() => {});
+  return async () => {};
+}
+
 const collection = "interregnum_elections";
 
 export const mongodbKinds: readonly StoreKind[] = [
@@ -30,14 +37,7 @@ export const mongodbKinds: readonly StoreKind[] = [
     serve: () => startMongodb(),
     async open(port, _directory, host) {
       const own = await openMongoClient(port, { maxPoolSize: 2 }, host);
-      const occupy = async (): Promise<Repair> => {
-        for (const _ of [1, 2])
-          own
-            .db("admin")
-            .command({ sleep: 1, secs: 600, lock: "none" })
-            .catch(() => {});
-        return async () => {};
-      };
+      const occupy = (): Promise<Repair> => occupyMongoClient(own);
       return { store: mongodb(own.db()), close: () => own.close(), end: () => own.close(), occupy };
     },
     remove: (port, _directory, _id) => askMongodb(port, { delete: collection, deletes: [{ q: { _id }, limit: 1 }] }),
