@@ -97,6 +97,8 @@ export async function startGcs(): Promise<GcsServer> {
     };
     if (!isPaused) text(request).then(respond, () => {});
   });
+  // Node would close a connection after five idle seconds, and a client at rest would then open new ones.
+  server.keepAliveTimeout = 600_000;
   const kill = async (): Promise<void> => {
     const closed = new Promise((resolve) => server.close(resolve));
     server.closeAllConnections();
