@@ -95,7 +95,7 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  *
  * With `sentinels` of `ioredis`, a further connection asks a sentinel for the primary in each tick. While none
  * answers, elections stay with their primary. A client from `createSentinel` of `redis` is copied, and the copy follows
- * the events of a sentinel.
+ * the events of a sentinel. Version 5 cannot copy that client, so it is used directly, without wake-ups.
  *
  * A copy begins with the nodes or sentinels that the client knows by then. While the copy for a cluster or for
  * `createSentinel` cannot connect, elections use the client itself, with a warning.
