@@ -26,7 +26,7 @@ const suites: readonly Suite[] = [
   { name: "servers/rules", paths: ["impl/hosts/test/stores/stores.test.ts"], hasRealClocks: true, needs: servers },
   {
     name: "servers/topologies",
-    paths: ["impl/hosts/test/stores/topologies.test.ts"],
+    paths: ["topologies", "copies", "switchover"].map((name) => `impl/hosts/test/stores/${name}.test.ts`),
     hasRealClocks: true,
     needs: servers,
   },
