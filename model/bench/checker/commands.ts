@@ -18,6 +18,8 @@ export interface MeasuredCommand {
   readonly isLong?: boolean;
   /** Whether it is measured only until it reports a violation. */
   readonly endsAtViolation?: boolean;
+  /** Whether it may end with status 3. */
+  readonly mayBeOpen?: boolean;
   /** A command that writes its file. Both then run in a temporary folder. */
   readonly preparation?: string;
   /** Whether it is a matrix whose definite cells are counted. It then runs with `--json`. */
@@ -130,14 +132,14 @@ export const oneTermChecks: readonly (MeasuredCommand & { readonly mostSeconds: 
   })),
 ];
 
-/** A plain `check`, which tries all promises, each with its goal in seconds. Only those of `elections` may stay open. */
+/** A plain `check`, which tries all promises, each with its goal in seconds. */
 export const plainChecks: readonly (MeasuredCommand & { readonly mostSeconds: number })[] = [
-  ...[undeclared("lease-with-bug"), "./dist/model/bench/checker/forgotten-promise.js"].map((file) => ({
+  ...[undeclared("lease-with-bug"), "./dist/model/bench/checker/elections/view-change.js"].map((file) => ({
     name: `npx interregnum check ${file}`,
     words: "all promises, until a violation",
     mostSeconds: 5,
   })),
-  ...["votes", "lease", "prevote"].map((name) => ({
+  ...["votes", "lease"].map((name) => ({
     name: `npx interregnum check ${undeclared(name)}`,
     words: "all promises of a correct election",
     isLong: true,
@@ -150,8 +152,9 @@ export const plainChecks: readonly (MeasuredCommand & { readonly mostSeconds: nu
     isLong: true,
     mostSeconds: 30,
   },
-  ...["view-change", "sentinel-hello"].map((name) => ({
-    name: `npx interregnum check ./dist/model/bench/checker/elections/${name}.js`,
+  ...[undeclared("prevote"), "./dist/model/bench/checker/elections/sentinel-hello.js"].map((file) => ({
+    name: `npx interregnum check ${file}`,
+    mayBeOpen: true,
     words: "all promises, of which some stay open",
     isLong: true,
     mostSeconds: 30,
@@ -209,14 +212,16 @@ export const commands: readonly MeasuredCommand[] = [
 
 /** Runs a command, `runs` times unless it is long. */
 export function timed(command: MeasuredCommand, runs: number): CommandTime {
-  const { name, words, isLong = false, endsAtViolation, preparation, countsCells } = command;
+  const { name, words, isLong = false, endsAtViolation, preparation, countsCells, mayBeOpen } = command;
   if (endsAtViolation === true) {
     const all = Array.from({ length: runs }, () => runUntilViolation(name));
     return { name, words: words!, runs, ...all.toSorted((a, b) => a.cpuSeconds - b.cpuSeconds)[runs >> 1]! };
   }
   const line = countsCells ? `${name} --json` : name;
   const all = Array.from({ length: isLong ? 1 : runs }, () =>
-    preparation === undefined ? runCommand(line) : runPrepared(line, preparation),
+    preparation === undefined
+      ? runCommand(line, packageRoot(), packageRoot(), mayBeOpen)
+      : runPrepared(line, preparation),
   );
   const [cpuSeconds, wallSeconds, megabytes] = (["cpuSeconds", "wallSeconds", "megabytes"] as const).map((figure) =>
     findMedian(all.map((run) => run[figure])),
@@ -293,7 +298,13 @@ function runUntilViolation(name: string): Pick<CommandTime, "cpuSeconds" | "wall
 }
 
 /** Runs a command once, as in an installed package: without npx, and without the look for changed sources of a clone. */
-export function runCommand(name: string, root: string = packageRoot(), cwd: string = root): CommandRun {
+export function runCommand(
+  name: string,
+  root: string = packageRoot(),
+  cwd: string = root,
+  // Walks never finish, and a user's cell may stay undecided.
+  mayBeOpen: boolean = name.includes(" walks ") || name.includes("/elections/"),
+): CommandRun {
   const [before, begun] = [childSeconds(), performance.now()];
   const args = ["--import", reportMemory, join(root, "dist/cli/main.js"), ...name.split(" ").slice(2)];
   const stdio: StdioOptions = ["ignore", "pipe", "pipe", "pipe"];
@@ -304,8 +315,7 @@ export function runCommand(name: string, root: string = packageRoot(), cwd: stri
     maxBuffer: 1 << 28,
   });
   const wallSeconds = (performance.now() - begun) / 1000;
-  // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
-  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/");
+  // Status 1 of the command line means that a claim is violated.
   const isValid = status === 0 || status === 1 || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };
