@@ -7,7 +7,8 @@
  *    one term answers most of these at once.
  * 3. If a claim gets no yes, a longer hunt follows. The claim can no longer pass, and each further failure would take many
  *    seconds. So it is given up, unless that question was about a slow network, which is harder than all others.
- * 4. Among three processes, one vote from another process is a majority, so no yes has tested how votes are counted. A
+ * 4. The claims about states and steps get a short search under a crash with a partition, and under a failing link.
+ * 5. Among three processes, one vote from another process is a majority, so no yes has tested how votes are counted. A
  *    last hunt tries the claims about states and steps with five.
  *
  * **Invariant.** The first violation ends all searches. A claim holds only if each of its questions has said so.
@@ -41,7 +42,7 @@ import { hazards, nameHazards } from "../checker/semantics/scenario.ts";
 import { decideWithStore } from "../matrix/assumed-restart.ts";
 import { findNeededSetting, listLeaderless } from "./further.ts";
 import { listMixtures, listSizes } from "./mixtures.ts";
-import { assumeReturns, listQuestions, type Question, type Setting } from "./questions.ts";
+import { assumeReturns, listCombinations, listQuestions, type Question, type Setting } from "./questions.ts";
 import { type Answer, isOpenIn, type PromiseDecision, type RandomRuns, summarise } from "./summary.ts";
 
 export interface PromiseOptions
@@ -91,6 +92,7 @@ export function* decidingPromises(
     const unproved = alike.filter((claim) => findYesForAll(work, claim) === undefined);
     yield* hunt(work, unproved, "long");
   }
+  for (const question of listCombinations(setting)) yield* searchBriefly(work, question);
   const ofSafety = claims.filter((claim) => !isLiveness(claim));
   yield* hunt(work, ofSafety, "large");
   const isInterrupted = options.signal?.aborted === true;
@@ -145,6 +147,17 @@ function* huntWhereNeeded(work: Work, claim: Claim): Generator<Progress, void> {
   const fresh = { facts: createFacts(), graphs: new EpochGraphs(), maxStates: 1_000 };
   const options = { ...work.options, ...fresh, parameters: setting.parameters };
   yield* hunt({ ...work, setting, options }, [claim], "first");
+}
+
+/** A few seconds breadth first, which can only refute a claim. Yields progress. */
+function* searchBriefly(work: Work, { crisis, scenario, claims }: Question): Generator<Progress, void> {
+  const { setting, options } = work;
+  const unproved = claims.filter((claim) => findYesForAll(work, claim) === undefined).map(dropWitness);
+  if (unproved.length === 0 || isOver(work)) return;
+  work.onStage(crisis);
+  const triesRequests = setting.requests === undefined;
+  const manner = { effort: "early", triesRequests, findsDeadEnd: false, findsGrowth: false } as const;
+  work.hunts.push(yield* answering(changed(setting.model, { claims: unproved }), scenario, { ...options, ...manner }));
 }
 
 /** Asks for those claims of a question that still need it. Yields progress. */

@@ -9,7 +9,7 @@
 import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import { type Crisis, calm, crises, include, missingLink, slowNetwork, tornStep } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { findOpenFault, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { findOpenFault, furtherCrises, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { type OpenFault, tickBudgets } from "../checker/decide/index.ts";
 import { circumstances, type Scenario } from "../checker/index.ts";
 import { canonical } from "../checker/util/canonical-json.ts";
@@ -70,6 +70,22 @@ export function listQuestions(setting: Setting): readonly Question[] {
     }
   }
   return [...questions.values()];
+}
+
+/**
+ * The further rows of a matrix that combine faults, with the claims about states and steps that are promised there. A pass
+ * needs no yes in them. But a search finds runs of some 30 exactly timed steps, which random runs miss.
+ */
+export function listCombinations(setting: Setting): readonly Question[] {
+  const { model } = setting;
+  const claims = model.claims.filter((claim) => claim.kind !== "sometimes" && !isLiveness(claim));
+  return furtherCrises
+    .filter(({ hazards }) => hazards.length > 1)
+    .flatMap((crisis) => listForms(crisis, setting).slice(0, 1))
+    .map((place) => ({
+      ...place,
+      claims: claims.filter((one) => isClaimed(one, circumstances(place.scenario, model))),
+    }));
 }
 
 /** A premise does not say how long its fault lasts, and a `sometimes` may need a long one. */

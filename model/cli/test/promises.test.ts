@@ -157,6 +157,15 @@ test("A copy of Raft fails if it compares only the lengths of logs", { tags: "lo
   );
 });
 
+test("A lease fails if only a restart during a partition gives it two leaders", { tags: "long" }, async () => {
+  const file = join(import.meta.dirname, "../../bench/checker/undeclared/lease-with-bug.ts");
+  const { status, out } = await recorded(["check", file]);
+  expect(status).toBe(1);
+  expect(out.replaceAll(/\s+/g, " ")).toContain(
+    "“at most one leads” is violated under crash and return, and partition",
+  );
+});
+
 test("Ctrl-C gives no pass", async () => {
   const interruptible = <T>(work: (signal: { aborted: boolean }) => Promise<T>): Promise<T> => work({ aborted: true });
   const source = writeMonarchy(`${ownClaim}, oneLeadsForGood([calm])`);
