@@ -103,14 +103,20 @@ for (const [name, host, guest] of [
     assert.equal(thrown.isFatal, false);
   });
 
-  test(`A host of ${name} tells its tick to the other's adapter`, async () => {
-    const interceptors: { request(options: object): { timeout: number } }[] = [];
-    const file = { interceptors, getMetadata: () => Promise.reject(new Error("it is down")) };
-    const store = guest.gcs({ file: () => file, getFiles: () => {} } as never);
+  test(`A host of ${name} tells its tick to the other's adapter`, async ({ mock }) => {
+    // Directly before a request, this adapter sets a timer of half a tick.
+    const timers = mock.method(globalThis, "setTimeout");
+    const delays: unknown[] = [];
+    const ask = (): Promise<never> => {
+      delays.push(timers.mock.calls.at(-1)!.arguments[1]);
+      return Promise.reject(new Error("it is down"));
+    };
+    const api = { readNamespacedLease: ask, createNamespacedLease: ask, replaceNamespacedLease: ask };
+    const store = guest.kubernetes(api, { namespace: "tests" });
     const elector = await host.createStoreElector({ store, name, tickMs: 50, onError: () => {} });
-    while (interceptors.length === 0) await sleep(5);
+    while (delays.length === 0) await sleep(5);
     await elector.close();
-    assert.equal(interceptors[0]!.request({}).timeout, 6 * 50 + 100);
+    assert.equal(delays[0], 50 / 2);
   });
 }
 
