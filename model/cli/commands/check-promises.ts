@@ -64,7 +64,7 @@ export async function checkPromises(
     const elects = !isBuiltIn && (await watched(isElection(plain, { signal }), terminal, watching));
     const implied = elects ? listImpliedOf(loaded) : [];
     const whole = { ...loaded, model: changed(loaded.model, { claims: [...loaded.model.claims, ...implied] }) };
-    const subject = given.claim.length === 0 ? whole : await selectClaims(whole, given.claim);
+    const subject = given.claim.length === 0 ? whole : await selectClaims(whole, given);
     const watchedModel = isBuiltIn && testsBounds ? await watchBuiltIn(subject.name, subject.model) : subject.model;
     // The tests of this repository guard the marks of a built-in algorithm, unless it has other parameters.
     const isTrusted = isBuiltIn && Object.keys(given.set).length === 0;
@@ -116,14 +116,19 @@ export async function checkPromises(
 }
 
 /**
- * The subject with only the named claims. One that is never promised is asked without faults.
+ * The subject with only the named claims. One that is never promised is asked without faults. One that is made
+ * only without requests gets those that the user asks for.
  *
  * @throws InputError if there is no such claim
  */
-async function selectClaims(subject: Subject, typed: readonly string[]): Promise<Subject> {
+async function selectClaims(subject: Subject, { claim: typed, requests = 0 }: GivenToCheck): Promise<Subject> {
   const { name, model } = await withFurtherClaims(withRecoveryClaims(subject), typed);
   const names = claimsFrom({ claim: typed, claimed: false }, name, model, calmScenario, subject.model.claims);
   const named = withWitnesses(model.claims).filter((claim) => names.includes(claim.name));
-  const claims = named.map((claim): Claim => (claim.under.length > 0 ? claim : { ...claim, under: [calm] }));
+  const claims = named
+    .map((claim): Claim => (claim.under.length > 0 ? claim : { ...claim, under: [calm] }))
+    .map(
+      (claim): Claim => (claim.withoutRequests === true && requests > 0 ? { ...claim, withoutRequests: false } : claim),
+    );
   return { ...subject, model: changed(model, { claims }) };
 }

@@ -166,6 +166,12 @@ test("A lease fails if only a restart during a partition gives it two leaders", 
   );
 });
 
+test("A named claim gets the requests that the user asks for, although it is made without", async () => {
+  const options = ["--claim", "at-most-one-leads", "--requests", "1", "--bound", "term=2"];
+  const { status, scenario } = await recordedAsJson(["check", "raft", ...options], { algorithms: registry });
+  expect([status, scenario.requests]).toEqual([1, 1]);
+});
+
 test("Ctrl-C gives no pass", async () => {
   const interruptible = <T>(work: (signal: { aborted: boolean }) => Promise<T>): Promise<T> => work({ aborted: true });
   const source = writeMonarchy(`${ownClaim}, oneLeadsForGood([calm])`);
