@@ -181,7 +181,8 @@ export class BatchQueue {
       controller.abort(new HostError("store", `the store did not answer within ${Math.round(ms)} ms\n${remedy}`));
     };
     const replace = (): void => {
-      [batch.isOverdue, lane.slowMs] = [true, 2 * overdueMs];
+      batch.isOverdue = true;
+      lane.slowMs = 2 * overdueMs;
       // If the whole network is slow, the batch is answered before a login is.
       this.#reconnect().then(
         () => this.#sent === batch && giveUp(overdueMs),

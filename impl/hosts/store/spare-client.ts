@@ -55,7 +55,8 @@ export class SpareClient<Client> {
 
   close(): void {
     for (const own of this.#open.keys()) this.#end(own);
-    [this.#current, this.#attempt] = [null, null];
+    this.#current = null;
+    this.#attempt = null;
   }
 
   async #replace(): Promise<void> {
