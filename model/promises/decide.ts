@@ -40,6 +40,7 @@ import {
 } from "../checker/index.ts";
 import { hazards, nameHazards } from "../checker/semantics/scenario.ts";
 import { decideWithStore } from "../matrix/assumed-restart.ts";
+import { searchEarly } from "../matrix/early-search.ts";
 import { findNeededSetting, listLeaderless } from "./further.ts";
 import { listMixtures, listSizes } from "./mixtures.ts";
 import { assumeReturns, listCombinations, listQuestions, type Question, type Setting } from "./questions.ts";
@@ -156,8 +157,8 @@ function* searchBriefly(work: Work, { crisis, scenario, claims }: Question): Gen
   if (unproved.length === 0 || isOver(work)) return;
   work.onStage(crisis);
   const triesRequests = setting.requests === undefined;
-  const manner = { effort: "early", triesRequests, findsDeadEnd: false, findsGrowth: false } as const;
-  work.hunts.push(yield* answering(changed(setting.model, { claims: unproved }), scenario, { ...options, ...manner }));
+  const decision = yield* searchEarly(setting.model, unproved, scenario, { ...options, triesRequests });
+  if (decision !== null) work.hunts.push(decision);
 }
 
 /** Asks for those claims of a question that still need it. Yields progress. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import { oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
-import { calm, everythingBut, leaderCrash } from "../../spec/crisis.ts";
+import { calm, everythingBut, leaderCrash, partition } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { pinnedRecoveries } from "../catalogue/pins.ts";
@@ -13,7 +13,7 @@ import { circumstances } from "../checker/index.ts";
 import { listLeaderless } from "./further.ts";
 import { listImplied, listRecordedPremises } from "./implied.ts";
 import { listMixtures } from "./mixtures.ts";
-import { assumeReturns, listQuestions, type Setting } from "./questions.ts";
+import { assumeReturns, listCombinations, listQuestions, type Setting } from "./questions.ts";
 
 function describeSetting(model: Model, more: Partial<Setting> = {}): Setting {
   return { model, isOwn: true, parameters: model.parameters ?? null, bounds: {}, ...more };
@@ -119,4 +119,17 @@ test("An exception among four processes is no refusal of that number", () => {
   };
   const setting = describeSetting(changed(model, { protocol: { ...model.protocol, step } }));
   expect(() => [...listLeaderless(setting, { facts: createFacts() })]).toThrow("no fourth process");
+});
+
+test.each([
+  [everythingBut(), ["crash and partition", "failing link"]],
+  [everythingBut("crash and return"), ["failing link"]],
+  [everythingBut("missing link"), ["crash and partition"]],
+  [[leaderCrash, partition], []],
+])("Faults are combined in a search only if one premise has them: %#", (under, expected: readonly string[]) => {
+  const combinations = listCombinations(describeSetting(raftWith(atMostOneLeads(under), oneLeadsForGood(under))));
+  const asked = combinations.filter(({ claims }) => claims.length > 0);
+  expect(asked.map(({ crisis }) => crisis)).toEqual(expected);
+  expect(asked.flatMap(({ claims }) => claims).filter(isLiveness)).toEqual([]);
+  expect(asked.filter(({ scenario }) => scenario.failingLinks).length).toBe(Number(expected.includes("failing link")));
 });

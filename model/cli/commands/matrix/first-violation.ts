@@ -1,11 +1,10 @@
 /** The first violated promise is reported before the table is finished. */
-import { isLiveness } from "../../../../spec/claim.ts";
 import { crashAndPartition } from "../../../catalogue/crises.ts";
-import { changed, type Entry } from "../../../catalogue/entry.ts";
+import type { Entry } from "../../../catalogue/entry.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
-import { answering } from "../../../checker/decide/index.ts";
 import { type Decision, InputError, type Limits, type Progress } from "../../../checker/index.ts";
 import { findForeign } from "../../../checker/semantics/foreign.ts";
+import { searchEarly } from "../../../matrix/early-search.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { countAllRuns } from "../../../matrix/shared-runs.ts";
 import { hanging } from "../../../output/text/layout.ts";
@@ -31,22 +30,20 @@ export async function findEarlyViolation(
 ): Promise<EarlyViolation | undefined> {
   const entry = entries.find(({ crisis }) => crisis === crashAndPartition.name);
   if (entry === undefined || entry.missingFault !== undefined) return undefined;
-  const search = searchEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
+  const search = searchRow(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
   const found = await watched(search, terminal, { what: `${entry.id}: `, patience: 0 });
   const broken = found && listBrokenPromises(entry, found)[0];
   return broken ? { entry, found, broken } : undefined;
 }
 
 /** Looks for a violation of the promises about states and steps. Yields progress. */
-function* searchEarly(entry: Entry, limits: Limits): Generator<Progress, Decision | null> {
+function* searchRow(entry: Entry, limits: Limits): Generator<Progress, Decision | null> {
   const { own, scenario, parameters, given = [] } = entry;
   // After an error, another program answers no more, and all other rows would be lost.
   if (own === undefined || findForeign(own.protocol) !== undefined) return null;
-  const briefly = { effort: "early", endAtViolation: true, findsGrowth: false, findsDeadEnd: false } as const;
-  const options = { ...limits, ...briefly, parameters, triesRequests: !given.includes("requests") };
+  const options = { ...limits, parameters, triesRequests: !given.includes("requests") };
   try {
-    const claims = listPromises(entry).filter((claim) => !isLiveness(claim));
-    return claims.length === 0 ? null : yield* answering(changed(own, { claims }), scenario, options);
+    return yield* searchEarly(own, listPromises(entry), scenario, options);
   } catch (error) {
     // The rows report a faulty protocol, each with its own faults.
     if (error instanceof InputError) return null;
