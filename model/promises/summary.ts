@@ -88,7 +88,11 @@ export function summarise(setting: Setting, found: Found): PromiseDecision {
     verdicts: [],
   };
   const promised = model.claims.filter(({ under }) => under.length > 0);
-  const verdicts = promised.map((claim) => findWorst(claim, found, promises) ?? leaveUnasked(claim, blank));
+  const verdicts = promised.map((claim) => ({
+    ...(findWorst(claim, found, promises) ?? leaveUnasked(claim, blank)),
+    // Its questions have left out the requests that the user has asked for.
+    ...(claim.withoutRequests === true && requests > 0 && { withoutRequests: true as const }),
+  }));
   const isOpen = [...verdicts, ...promises].some(({ verdict }) => !verdict.startsWith("holds"));
   const collect = <Key extends keyof Decision>(key: Key): Partial<Pick<Decision, Key>> => {
     const value = answers.find(({ decision }) => decision[key] !== undefined)?.decision[key];

@@ -117,18 +117,20 @@ export async function checkPromises(
 
 /**
  * The subject with only the named claims. One that is never promised is asked without faults. One that is made
- * only without requests gets those that the user asks for.
+ * only without requests gets those that the user asks for, unless `--claimed` keeps it to its premises.
  *
  * @throws InputError if there is no such claim
  */
-async function selectClaims(subject: Subject, { claim: typed, requests = 0 }: GivenToCheck): Promise<Subject> {
+async function selectClaims(subject: Subject, given: GivenToCheck): Promise<Subject> {
+  const { claim: typed, requests = 0, claimed } = given;
   const { name, model } = await withFurtherClaims(withRecoveryClaims(subject), typed);
   const names = claimsFrom({ claim: typed, claimed: false }, name, model, calmScenario, subject.model.claims);
   const named = withWitnesses(model.claims).filter((claim) => names.includes(claim.name));
   const claims = named
     .map((claim): Claim => (claim.under.length > 0 ? claim : { ...claim, under: [calm] }))
     .map(
-      (claim): Claim => (claim.withoutRequests === true && requests > 0 ? { ...claim, withoutRequests: false } : claim),
+      (claim): Claim =>
+        claim.withoutRequests === true && requests > 0 && !claimed ? { ...claim, withoutRequests: false } : claim,
     );
   return { ...subject, model: changed(model, { claims }) };
 }

@@ -166,10 +166,17 @@ test("A lease fails if only a restart during a partition gives it two leaders", 
   );
 });
 
-test("A named claim gets the requests that the user asks for, although it is made without", async () => {
+test("A named claim gets the requests that the user asks for, although it is made without", {
+  tags: "long",
+}, async () => {
   const options = ["--claim", "at-most-one-leads", "--requests", "1", "--bound", "term=2"];
   const { status, scenario } = await recordedAsJson(["check", "raft", ...options], { algorithms: registry });
   expect([status, scenario.requests]).toEqual([1, 1]);
+  const promised = await recordedAsJson(["check", "raft", ...options, "--claimed"], { algorithms: registry });
+  expect(promised.byClaim["at most one leads"]).toMatchObject({
+    verdict: "holds within bounds",
+    withoutRequests: true,
+  });
 });
 
 test("Ctrl-C gives no pass", async () => {
