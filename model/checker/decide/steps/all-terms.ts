@@ -64,7 +64,7 @@ export function* searchAllTerms(inquiry: Inquiry, { rung, claims }: Question): G
   const hasRisen =
     rung.milder !== undefined && findings.listSearches(rung.milder).some(({ search }) => search.isOneGraph);
   const isGrowing = typeof growth?.field === "string" || hasRisen;
-  yield* graphs.build({ ...ask(inquiry, { rung, claims }), isGrowing }, limit(inquiry, scenario, rung.isRequired));
+  yield* graphs.build({ ...ask(inquiry, { rung, claims }), isGrowing }, limit(inquiry, rung));
   noteRefusals(inquiry, scenario);
   yield* readGraphs(inquiry, { rung, claims });
 }
@@ -98,7 +98,13 @@ function addMarks(claim: Claim, all: readonly Claim[]): Claim {
 }
 
 /** A graph that is unlikely to end gets little room: messages pile up without time, and under a long delay. So does one that no pass needs. */
-function limit({ budget }: Inquiry, scenario: Scenario, isRequired: boolean): GraphLimits {
+function limit(inquiry: Inquiry, rung: Question["rung"]): GraphLimits {
+  const { budget, options, given, isOneOfMany } = inquiry;
+  const { isRequired } = rung;
+  const scenario = inquiry.reach(rung);
+  // The page of a built-in algorithm shows that this graph ends.
+  const hasEnd = rung === given && !isOneOfMany && options.isRecovery === true && options.fitted?.lift?.by === "graph";
+  if (hasEnd) return { states: mostGraphStates, work: Number.POSITIVE_INFINITY };
   const pilesUp = hasLongQueues(scenario) || (scenario.cutMessages === "wait" && scenario.partitions > 0);
   const share = scenario.timing !== "timely" ? 1 / 100 : pilesUp || scenario.nodes > 3 ? 1 / 10 : 1;
   const states = Math.ceil(Math.min(mostGraphStates, budget.graph * share * (isRequired ? 1 : 1 / 20)));
