@@ -17,6 +17,7 @@ import { send, setTimer } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { World } from "../../../spec/world.ts";
+import { type Bug, createLease } from "../../bench/checker/forgotten-promise.ts";
 import { crashAndPartition, scenarioOf } from "../../catalogue/crises.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { finish } from "../explore/explore.ts";
@@ -296,4 +297,21 @@ describe("a signal", () => {
     expect(run(model, {}, { moves: 100_000, signal })).toMatchObject([{ kind: "catch" }]);
     expect(calls.steps - calls.atViolation!).toBeLessThan(5_000);
   });
+});
+
+test("An ambush finds a restart at one exact step for most seeds, although the timers are long", {
+  tags: "long",
+}, () => {
+  const lengthen = (model: Model): Model => ({
+    ...model,
+    protocol: { ...model.protocol, timers: () => ({ patience: [16, 24], heartbeat: 4, promise: 12 }) },
+  });
+  const countCatches = (bug?: Bug): number => {
+    const model = lengthen(createLease(bug) as unknown as Model);
+    const faults = { nodes: 3, crashes: 3, restarts: 3, partitions: 3 };
+    const seeds = [1, 2, 3, 4, 5];
+    return seeds.flatMap((seed) => finish(hunt(ask(model, faults, { seed, moves: 60_000, isAmbush: true })))).length;
+  };
+  expect(countCatches("a restart forgets the promise")).toBeGreaterThanOrEqual(4);
+  expect(countCatches()).toBe(0);
 });

@@ -6,6 +6,7 @@
  * | `teams.ts`, `setting.ts` | what the runs share |
  * | `run.ts`, `timers.ts`, `watch.ts` | one run, and its claims |
  * | `walk.ts`, `drive.ts`, `mood.ts`, `faults.ts`, `choose.ts` | the random moves, with faults and requests |
+ * | `ambush.ts` | other moves, whose faults wait for the right moment |
  * | `rare.ts` | the earlier runs that are worth continuing |
  * | `tail.ts` | a fair end of a run, for the claims about infinite runs |
  * | `examine.ts` | turns what a run has found into a result |
@@ -66,7 +67,7 @@ export function* hunt(question: Hunt): Generator<Progress, readonly Prey[]> {
   for (let index = 0; fields.length > 0 && moves < question.moves && signal?.aborted !== true; index++) {
     const field = fields.reduce((least, one) => (one.moves < least.moves ? one : least));
     try {
-      const walk = takeWalk(field.setting, field.rare, new Dice(choosingBy(seed, index)));
+      const walk = takeWalk(field.setting, field.rare, new Dice(choosingBy(seed, index)), question.isAmbush);
       const { run, missed } = walk;
       const work = run.moves.length + run.nodes.length;
       field.moves += work / (field.isOptional ? optionalShare : 1);

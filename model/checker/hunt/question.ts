@@ -33,6 +33,8 @@ export interface Hunt extends Pick<Limits, "signal" | "memory"> {
   readonly endsAtCatch?: boolean;
   /** Whether a suspect is first confirmed with one order of the processes; `false` by default. */
   readonly triesOrders?: boolean;
+  /** Whether all runs are those of `ambush.ts`; `false` by default. */
+  readonly isAmbush?: boolean;
   /** Called if the model refuses an optional ground, which then gets no more runs. */
   readonly onRefusal?: (scenario: Scenario, error: InputError) => void;
 }

@@ -1,6 +1,7 @@
 /** One random run of the hunt: first with faults, and then with a fair tail. */
 import { isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { choosingBy } from "../util/random.ts";
+import { Ambush } from "./ambush.ts";
 import { Dice } from "./dice.ts";
 import { beginRun, Driver, drawLength } from "./drive.ts";
 import type { RareSteps } from "./rare.ts";
@@ -24,14 +25,17 @@ const resumedShare = 0.6;
 /** A run ends with this many messages in flight on each link. Each further move would be slower, and show little. */
 const mostOnALink = 6;
 
-export function takeWalk(setting: Setting, rare: RareSteps, dice: Dice): Walk {
-  const earlier = dice.chance(resumedShare) ? rare.draw(dice) : null;
+/** An ambush ends by itself, or after this many moves for each process. */
+const mostMovesOfAnAmbush = 1_000;
+
+export function takeWalk(setting: Setting, rare: RareSteps, dice: Dice, isAmbush = false): Walk {
+  const earlier = !isAmbush && dice.chance(resumedShare) ? rare.draw(dice) : null;
   const run = earlier === null ? beginRun(setting, dice) : new Run(setting, earlier.beginning);
   const infinite = setting.claims.filter(isLiveness);
   const goals = new Goals(run, infinite);
   for (const move of earlier?.moves ?? []) if (run.repeat(move)) goals.look();
-  const length = drawLength(setting, dice);
-  const driver = new Driver(run, dice, length);
+  const length = isAmbush ? mostMovesOfAnAmbush * run.nodes.length : drawLength(setting, dice);
+  const driver = isAmbush ? new Ambush(run, dice) : new Driver(run, dice, length);
   const end = run.moves.length + length;
   const { nodes, missedTicks, lateTicks = 0 } = setting.scenario;
   const mostInFlight = nodes * nodes * (mostOnALink + missedTicks + lateTicks);

@@ -1,5 +1,5 @@
 /** A plain `check` tries all that a model promises. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -157,13 +157,41 @@ test("A copy of Raft fails if it compares only the lengths of logs", { tags: "lo
   );
 });
 
-test("A lease fails if only a restart during a partition gives it two leaders", { tags: "long" }, async () => {
-  const file = join(import.meta.dirname, "../../bench/checker/undeclared/lease-with-bug.ts");
-  const { status, out } = await recorded(["check", file]);
-  expect(status).toBe(1);
-  expect(out.replaceAll(/\s+/g, " ")).toContain(
-    "“at most one leads” is violated under crash and return, and partition",
+test("A lease fails if it keeps its promise for only one tick after a restart", { tags: "long" }, async () => {
+  const source = patched(
+    readFileSync(join(import.meta.dirname, "../../bench/checker/forgotten-promise.ts"), "utf8"),
+    [
+      ['"../../../spec/index.ts"', '"interregnum"'],
+      ['createLease("a restart forgets the promise");', "createLease();"],
+      [
+        "[state, wait, promise] : [state, wait]",
+        '[{ ...state, isFresh: true }, wait, setTimer("heartbeat")] : [state, wait]',
+      ],
+      [
+        'if (state.role !== "leader") return [state];',
+        'if (state.role !== "leader") return [state.isFresh ? { ...state, hasPromised: false, isFresh: false } : state];',
+      ],
+    ],
+    "grace.ts",
   );
+  writeFileSync(join(directory, "grace.ts"), source);
+  const result = await recordedAsJson(["check", "./grace.ts"], { directory });
+  expect(result).toMatchObject({ status: 1, scenario: { restarts: 1 } });
+});
+
+test.for([
+  ["short timers", ""],
+  ["long timers", "protocol: { ...lease.protocol, timers: () => ({ patience: [8, 12], heartbeat: 2, promise: 6 }) }"],
+  [
+    "no partitions",
+    `claims: [atMostOneLeads(everythingBut("slow network", "partition", "paused process", "fast clock", "amnesia", "lost write"))]`,
+  ],
+])("A lease whose restart forgets its promise fails with %s", { tags: "long" }, async ([, change]) => {
+  const source = `import { atMostOneLeads, everythingBut } from "interregnum";
+import lease from ${JSON.stringify(join(import.meta.dirname, "../../bench/checker/forgotten-promise.ts"))};
+export default { ...lease, ${change} };`;
+  const { status, scenario, byClaim } = await decide(source);
+  expect([status, scenario.restarts, byClaim["at most one leads"]?.verdict]).toEqual([1, 1, "violated"]);
 });
 
 test("A named claim gets the requests that the user asks for, although it is made without", {

@@ -31,7 +31,10 @@ export function* huntBriefly(inquiry: Inquiry): Generator<Progress, void> {
   yield* takeRuns(inquiry, grounds, inquiry.budget.moves * shares.reduce((sum, one) => sum + one, 0), 1);
 }
 
-/** The runs under several faults at once. Those that are easier to read come first, since the first catch is reported. */
+/**
+ * The runs under several faults at once. Those that are easier to read come first, since the first catch is reported.
+ * Ambushes follow, for the bugs that need a fault at one exact step.
+ */
 export function* huntMixtures(inquiry: Inquiry): Generator<Progress, void> {
   const rate = ({ change, scenario }: Rung): number =>
     change === "more processes" ? 2 : Number(scenario.network !== "fifo");
@@ -40,6 +43,23 @@ export function* huntMixtures(inquiry: Inquiry): Generator<Progress, void> {
     .filter(({ length }) => length > 0);
   for (const tier of tiers)
     yield* takeRuns(inquiry, listGrounds(inquiry, tier), inquiry.budget.moves / tiers.length, 1);
+  yield* layAmbushes(
+    inquiry,
+    listMixtures(inquiry).filter((rung) => rate(rung) === 0),
+  );
+}
+
+/** A plain partition comes before failing links. The claims about infinite runs are left out: their ends take most moves. */
+function* layAmbushes(inquiry: Inquiry, rungs: readonly Rung[]): Generator<Progress, void> {
+  const fitting = rungs.filter(
+    ({ scenario: { timing, partitions, losses, restarts } }) =>
+      timing === "timely" && partitions + losses + restarts > 0,
+  );
+  for (const hasFailingLinks of [false, true]) {
+    const some = fitting.filter(({ scenario }) => (scenario.failingLinks === true) === hasFailingLinks);
+    const grounds = listGrounds(inquiry, some, (claim) => !isLiveness(claim));
+    yield* takeRuns(inquiry, grounds, inquiry.budget.moves / (hasFailingLinks ? 4 : 1), 1, true);
+  }
 }
 
 /** Many more such runs. The mixtures take turns, since a rare bug mostly shows in only one. */
@@ -104,6 +124,7 @@ function* takeRuns(
   grounds: readonly Ground[],
   most: number,
   seed: number,
+  isAmbush = false,
 ): Generator<Progress, void> {
   const { model, parameters, options, given, findings } = inquiry;
   // The hunt knows only the initial states of the protocol.
@@ -116,7 +137,7 @@ function* takeRuns(
   const ending = { worst, endsAtCatch: options.mixtures !== undefined, triesOrders: isOfPromises };
   const onRefusal: Hunt["onRefusal"] = ({ nodes }, { message }) => void inquiry.facts.refusals.set(nodes, message);
   const least = inquiry.reach(given);
-  const found = yield* hunt({ model, parameters, grounds, least, seed, onRefusal, ...ending, ...limits });
+  const found = yield* hunt({ model, parameters, grounds, least, seed, isAmbush, onRefusal, ...ending, ...limits });
   for (const prey of found) findings.add({ rung: given, search: describePrey(inquiry, prey), scope: "narrow" });
   const caught = found.flatMap((prey) => (prey.kind === "catch" && prey.claim.kind !== "sometimes" ? [prey] : []));
   yield* shorten(inquiry, caught);
