@@ -7,7 +7,7 @@
  *    one term answers most of these at once.
  * 3. If a claim gets no yes, a longer hunt follows. The claim can no longer pass, and each further failure would take many
  *    seconds. So it is given up, unless that question was about a slow network, which is harder than all others.
- * 4. The claims about states and steps get a short search under a crash with a partition, and under a failing link.
+ * 4. The claims about states and steps get short searches under a crash with a partition, and under a failing link.
  * 5. Among three processes, one vote from another process is a majority, so no yes has tested how votes are counted. A
  *    last hunt tries the claims about states and steps with five.
  *
@@ -47,7 +47,10 @@ import { assumeReturns, listCombinations, listQuestions, type Question, type Set
 import { type Answer, isOpenIn, type PromiseDecision, type RandomRuns, summarise } from "./summary.ts";
 
 export interface PromiseOptions
-  extends Pick<DecideOptions, "signal" | "memory" | "maxStates" | "maxCells" | "fairness" | "examples" | "lastResort"> {
+  extends Pick<
+    DecideOptions,
+    "signal" | "memory" | "maxStates" | "maxCells" | "fairness" | "examples" | "lastResort" | "budget"
+  > {
   /** Whether the bounds are the default ones of a built-in algorithm, which a search may leave. */
   readonly testsBounds: boolean;
   /** Gets the words for each part of the work, as it begins. */
@@ -59,6 +62,8 @@ interface Work {
   readonly setting: Setting;
   readonly options: DecideOptions & { readonly facts: Facts };
   readonly onStage: (stage: string) => void;
+  /** Those that need a yes. */
+  readonly questions: Question[];
   readonly answers: Answer[];
   readonly hunts: Decision[];
   /** The scenarios that the hunts were to try. */
@@ -73,9 +78,9 @@ export function* decidingPromises(
 ): Generator<Progress, PromiseDecision> {
   const shared = { facts: createFacts(), graphs: new EpochGraphs(), endAtViolation: true };
   const options = { ...given, ...shared, parameters: setting.parameters };
-  const work: Work = { setting, options, onStage, answers: [], hunts: [], mixed: [], needs: [] };
-  const { claims } = setting.model;
   const questions = [...listQuestions(setting)];
+  const work: Work = { setting, options, onStage, questions, answers: [], hunts: [], mixed: [], needs: [] };
+  const { claims } = setting.model;
   const hunted = new Set<string>();
 
   yield* hunt(work, claims, "first");
@@ -93,11 +98,11 @@ export function* decidingPromises(
     const unproved = alike.filter((claim) => findYesForAll(work, claim) === undefined);
     yield* hunt(work, unproved, "long");
   }
-  for (const question of listCombinations(setting)) yield* searchBriefly(work, question);
+  for (const question of listCombinations(setting)) yield* searchCombination(work, question);
   const ofSafety = claims.filter((claim) => !isLiveness(claim));
   yield* hunt(work, ofSafety, "large");
   const isInterrupted = options.signal?.aborted === true;
-  return summarise(setting, { questions, ...work, randomRuns: describeRuns(work), isInterrupted });
+  return summarise(setting, { ...work, randomRuns: describeRuns(work), isInterrupted });
 }
 
 function describeRuns({ mixed, needs, options: { facts } }: Work): RandomRuns {
@@ -150,15 +155,40 @@ function* huntWhereNeeded(work: Work, claim: Claim): Generator<Progress, void> {
   yield* hunt({ ...work, setting, options }, [claim], "first");
 }
 
-/** A few seconds breadth first, which can only refute a claim. Yields progress. */
-function* searchBriefly(work: Work, { crisis, scenario, claims }: Question): Generator<Progress, void> {
+/**
+ * The searches under a combination of faults. They need not end. But if the graph for all terms has decided a claim under
+ * single faults, and now has a state that breaks it, the claim stays open. Yields progress.
+ */
+function* searchCombination(work: Work, question: Question): Generator<Progress, void> {
   const { setting, options } = work;
-  const unproved = claims.filter((claim) => findYesForAll(work, claim) === undefined).map(dropWitness);
+  const { crisis, scenario } = question;
+  const unproved = question.claims.filter((claim) => findYesForAll(work, claim) === undefined).map(dropWitness);
   if (unproved.length === 0 || isOver(work)) return;
   work.onStage(crisis);
-  const triesRequests = setting.requests === undefined;
-  const decision = yield* searchEarly(setting.model, unproved, scenario, { ...options, triesRequests });
-  if (decision !== null) work.hunts.push(decision);
+  const common = { ...options, triesRequests: setting.requests === undefined };
+  const suited = unproved.filter((claim) => hasYesOfGraph(work, claim) && listOpen(work, claim).length === 0);
+  const graphs = new EpochGraphs();
+  const manner = { effort: "graph", graphs, findsDeadEnd: false, findsGrowth: false } as const;
+  const model = changed(setting.model, { claims: suited });
+  const graph = suited.length === 0 ? undefined : yield* answering(model, scenario, { ...common, ...manner });
+  if (graph !== undefined) work.hunts.push(graph);
+  const left = unproved.filter((claim) => !suited.includes(claim) || isOpenIn(graph!, claim.name));
+  const search = isOver(work) ? null : yield* searchEarly(setting.model, left, scenario, common);
+  if (search === null) return;
+  work.hunts.push(search);
+
+  // A graph that was too large, or that the tracker gave up, says nothing.
+  const isWhole = graphs.listRefusals({ ...scenario, requests: Math.max(1, scenario.requests) }).length === 0;
+  const doubted = left.filter((claim) => isWhole && suited.includes(claim) && isOpenIn(search, claim.name));
+  if (doubted.length === 0 || isOver(work)) return;
+  work.questions.push({ ...question, claims: doubted });
+  work.answers.push({ question, claims: doubted.map(({ name }) => name), decision: graph! });
+  yield* hunt(work, doubted, "long");
+}
+
+function hasYesOfGraph({ answers }: Work, { name }: Claim): boolean {
+  const verdicts = answers.flatMap(({ decision }) => decision.verdicts);
+  return verdicts.some(({ claim, decidedBy }) => claim === name && decidedBy === "representatives");
 }
 
 /** Asks for those claims of a question that still need it. Yields progress. */

@@ -74,7 +74,7 @@ export function listQuestions(setting: Setting): readonly Question[] {
 
 /**
  * The further rows of a matrix that combine faults, with the claims about states and steps that are promised there. A pass
- * needs no yes in them. But a search finds runs of some 30 exactly timed steps, which random runs miss.
+ * needs no yes in them. But a search finds runs of many exactly timed steps, which random runs miss.
  */
 export function listCombinations(setting: Setting): readonly Question[] {
   const { model } = setting;

@@ -108,6 +108,11 @@ const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
   ],
   "further mixed": planOfLongHunt,
   "long mixed": planOfLongHunt,
+  graph: [
+    [searchFirstLevels, "required"],
+    [examineEpochs, "once"],
+    [searchAllTerms, "required"],
+  ],
   early: [
     [searchFirstLevels, "once"],
     [huntBriefly, "once"],
