@@ -108,7 +108,7 @@ export class BatchQueue {
   }
 
   async #send(lane: Lane): Promise<void> {
-    this.#checkAbandoned();
+    this.#checkAbandoned(lane);
     const groups = takeGroups(lane.queue, this.#options.size ?? 2_000);
     const batch = { waiting: new Set(groups.flat()), controller: new AbortController(), isOverdue: false };
     this.#sent = batch;
@@ -223,11 +223,13 @@ export class BatchQueue {
     }
   }
 
-  #checkAbandoned(): void {
+  #checkAbandoned(lane: Lane): void {
     for (const batch of this.#abandoned) {
       if (hostTime.steadyMs() - batch.atMs > abandonedMs) this.#abandoned.delete(batch);
     }
     if (this.#abandoned.size < mostAbandoned) return;
+    // No batch will be overdue or fail any more, so nothing else would ask for a connection where none waits.
+    lane.needsConnection = true;
     throw new HostError(
       "store",
       "earlier requests still wait in the client of the store, so no more are sent\nCheck that the client can reach the store, and give it a timeout.",

@@ -48,6 +48,20 @@ test("A client that ends nothing gets four batches, and more when it has answere
   expect(waiting).toHaveLength(1);
 });
 
+test("While four batches wait in its client, a store is asked for another connection", async () => {
+  const waiting: (() => void)[] = [];
+  let isUp = false;
+  const readMany = async (): Promise<null[]> =>
+    isUp ? [null] : new Promise((resolve) => waiting.push(() => resolve([null])));
+  const reconnect = async (): Promise<void> => {
+    if (isUp) for (const end of waiting.splice(0)) end();
+  };
+  const store = gatherRequests({ readMany, writeMany: never, reconnect }, { timeoutMs: 100 });
+  for (let request = 0; request < 10; request++) await settle(store.read("a", signal), 200);
+  isUp = true;
+  expect(await settle(store.read("a", signal), 200)).toBe(null);
+});
+
 test("The default time limit grows until a slow store answers", async () => {
   const store = gatherRequests({ readMany: () => later(3_000).then(() => [null]), writeMany: never });
   const answers = [];
