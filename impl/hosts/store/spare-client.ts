@@ -1,93 +1,222 @@
 /**
  * A copy of a client that has connections to several servers, and serves many requests at a time.
  *
+ * The user's client serves until there is a copy. After that, requests move only to a client that has just answered:
+ * to a new copy after its login, or back to the user's client after a probe. A login that fails is no reason to move,
+ * since every outage causes that. The user's client may be busy, or know fewer servers than the copy.
+ *
  * One failed request says nothing about the other servers. So the copy is never ended under its requests: a new one is
- * opened beside it. The user's client serves while there is no copy. It also takes over if a new copy cannot connect,
- * since it may have survived what the old copy has not.
+ * opened beside it.
  */
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
-import { type Connector, OwnConnection } from "./own-connection.ts";
+import { atMost, OwnConnection } from "./own-connection.ts";
+
+/** How an adapter opens and ends the copies of the user's client. */
+export interface Copier<Client> {
+  /**
+   * Opens a copy. It must leave nothing open if it fails, or if `signal` aborts before it has returned.
+   *
+   * @param known - the user's client, and the present copy if there is one. The new copy begins with their servers
+   * @param report - takes each error after which the login goes on
+   */
+  open(known: readonly Client[], signal: AbortSignal, report: (error: unknown) => void): Promise<Client>;
+  end(copy: Client): unknown;
+  /** Gives the cause of an error in its first line, without secrets. */
+  describe(error: unknown): Error;
+}
+
+/** Sends a request that changes nothing, to the server whose requests fail. */
+export type Probe<Client> = (client: Client) => Promise<unknown>;
 
 /** The shortest time between two copies, and how long requests may go on in the earlier one, in milliseconds. */
 const pauseMs = 2_000;
 /** After this many milliseconds, a copy counts as one that cannot connect. Its login goes on. */
 const patienceMs = 5_000;
+/** How long requests wait for the first copy, in milliseconds. */
+const firstCopyMs = 1_000;
+/** How long a probe may take, in milliseconds. A later answer may only mean that an outage has ended for all clients. */
+const probeMs = 1_000;
 
-interface Copy<Client> {
-  readonly own: OwnConnection<Client>;
+/** A client that can carry the requests. */
+interface Carrier<Client> {
   readonly client: Client;
+  /** `null` for the user's client. */
+  readonly own: OwnConnection<Client> | null;
+  /** Whether the probe that waits in it is answered in time; `null` if none waits. A second would only wait behind it. */
+  probing: Promise<boolean> | null;
+}
+
+/** An attempt to open a copy. The next one waits for its end, and for the pause. */
+interface Attempt {
+  readonly done: Promise<void>;
+  readonly atMs: number;
+  isOver: boolean;
 }
 
 export class SpareClient<Client> {
-  /** Has one warning, from the first time that a copy could not connect. */
+  /** Has one warning, from the first time that the user's client served because a copy could not connect. */
   readonly warnings: Error[] = [];
-  readonly #connector: Connector<Client>;
-  readonly #describe: (error: unknown) => Error;
+  readonly #copier: Copier<Client>;
+  readonly #original: Carrier<Client>;
+  #current: Carrier<Client>;
   /** The copies that are not ended yet, each with the function that cancels its timer. */
   readonly #open = new Map<OwnConnection<Client>, () => void>();
-  #current: Copy<Client> | null = null;
-  /** The last attempt. The next one waits for its end, and for the pause. */
-  #attempt: { readonly done: Promise<void>; readonly atMs: number; isOver: boolean } | null = null;
+  /** For each request that was given up and still waits in the current client, the function that rejects it. */
+  readonly #abandoned = new Set<() => void>();
+  #attempt: Attempt | null = null;
+  /** Why the last attempt has no copy; `null` if it has one, or still has time. */
+  #failure: Error | null = null;
+  /** The probe of the last call of `reconnect`. */
+  #probe: Probe<Client> = async () => {};
+  /** Settles when requests no longer wait for the first copy. */
+  #starting: Promise<unknown> | null = null;
 
-  /** @param describe - gives the cause of an error in its first line, without secrets */
-  constructor(connector: Connector<Client>, describe: (error: unknown) => Error) {
-    this.#connector = connector;
-    this.#describe = describe;
+  constructor(original: Client, copier: Copier<Client>) {
+    this.#copier = copier;
+    this.#original = { client: original, own: null, probing: null };
+    this.#current = this.#original;
   }
 
   /** The copy; `null` if there is none. */
   get client(): Client | null {
-    return this.#current?.client ?? null;
+    return this.#current === this.#original ? null : this.#current.client;
+  }
+
+  /** Opens a copy if there is none. It waits briefly for the first one, since the user's client may be busy. */
+  async connect(): Promise<void> {
+    if (this.client !== null) return;
+    const opening = this.open().catch(() => {});
+    this.#starting ??= atMost(firstCopyMs, opening);
+    await this.#starting;
+  }
+
+  /** Opens a new copy because requests fail. If it cannot connect, the probe decides which client serves. */
+  reconnect(probe: Probe<Client>): Promise<void> {
+    this.#probe = probe;
+    const opening = this.open();
+    void this.#giveWay();
+    return opening;
   }
 
   /** Opens a new copy. If the last attempt is recent, this has its result instead. */
-  reconnect(): Promise<void> {
-    const [last, atMs] = [this.#attempt, hostTime.steadyMs()];
+  open(): Promise<void> {
+    const last = this.#attempt;
+    const atMs = hostTime.steadyMs();
     if (last !== null && (!last.isOver || atMs - last.atMs < pauseMs)) return last.done;
     const done = this.#replace().finally(() => {
       attempt.isOver = true;
     });
-    const attempt = { done, atMs, isOver: false };
+    const attempt: Attempt = { done, atMs, isOver: false };
     this.#attempt = attempt;
     return done;
   }
 
+  /**
+   * Sends a request over the client that serves.
+   *
+   * After `signal` has aborted, the result stays open while the request waits in that client, so the caller can limit
+   * such requests. It is rejected when another client takes over, where the request holds up nothing.
+   */
+  ask<T>(question: (client: Client) => Promise<T>, signal: AbortSignal): Promise<T> {
+    const carrier = this.#current;
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      const answer = question(carrier.client);
+      const forget = (): void => reject(signal.reason);
+      const abandon = (): void => {
+        if (this.#current === carrier) this.#abandoned.add(forget);
+        else forget();
+      };
+      signal.addEventListener("abort", abandon);
+      answer.then(resolve, reject).finally(() => {
+        signal.removeEventListener("abort", abandon);
+        this.#abandoned.delete(forget);
+      });
+    });
+  }
+
   close(): void {
+    this.#use(this.#original);
     for (const own of this.#open.keys()) this.#end(own);
-    this.#current = null;
     this.#attempt = null;
+    this.#failure = null;
+    this.#starting = null;
   }
 
   async #replace(): Promise<void> {
-    const own = new OwnConnection(this.#connector);
-    const cancel = hostTime.wait(patienceMs, () => this.#giveWay(new Error(`no login within ${patienceMs} ms`)));
+    let lastError: unknown = new Error(`no login within ${patienceMs} ms`);
+    const open = (signal: AbortSignal): Promise<Client> => {
+      const known = [...new Set([this.#original.client, this.#current.client])];
+      return this.#copier.open(known, signal, (error) => {
+        // The end of a login causes errors of its own.
+        if (!signal.aborted) lastError = error;
+      });
+    };
+    const own = new OwnConnection<Client>({ open, end: (copy) => this.#copier.end(copy) });
+    const fail = (error: unknown): void => {
+      this.#failure = this.#copier.describe(error);
+      void this.#giveWay();
+    };
+    const cancel = hostTime.wait(patienceMs, () => fail(lastError));
     this.#open.set(own, cancel);
+    this.#failure = null;
     try {
       const client = await own.connect();
       cancel();
-      if (this.#open.has(own)) this.#use({ own, client });
+      if (!this.#open.has(own)) return;
+      this.#failure = null;
+      this.#use({ client, own, probing: null });
     } catch (error) {
-      if (this.#open.has(own)) this.#giveWay(error);
+      if (this.#open.has(own)) fail(error);
       this.#end(own);
       throw error;
     }
   }
 
-  /** Lets the user's client serve. */
-  #giveWay(error: unknown): void {
-    this.#use(null);
-    const [cause] = this.#describe(error).message.split("\n");
+  /** While no new copy connects, lets the user's client serve, if it answers and the present copy does not. */
+  async #giveWay(): Promise<void> {
+    const failure = this.#failure;
+    const present = this.#current;
+    if (failure === null) return;
+    if (present !== this.#original) {
+      if (!(await this.#answers(this.#original))) return;
+      // A copy that was replaced or closed meanwhile gets no probe: it might connect again.
+      if (this.#current !== present || (await this.#answers(present))) return;
+      if (this.#current !== present) return;
+      this.#use(this.#original);
+    }
+    const [cause] = failure.message.split("\n");
     this.warnings[0] ??= new HostError(
       "store",
       `a copy of the client cannot connect, so elections use the client itself, and a busy client can cost the lead: ${cause}\nCheck that the server runs, and accepts more connections with the same login.`,
     );
   }
 
-  #use(next: Copy<Client> | null): void {
-    const before = this.#current?.own;
+  /** Whether a client answers a probe in time. */
+  #answers(carrier: Carrier<Client>): Promise<boolean> {
+    carrier.probing ??= new Promise((resolve) => {
+      const cancel = hostTime.wait(probeMs, () => resolve(false));
+      const finish = (hasAnswered: boolean): void => {
+        cancel();
+        carrier.probing = null;
+        resolve(hasAnswered);
+      };
+      this.#probe(carrier.client).then(
+        () => finish(true),
+        () => finish(false),
+      );
+    });
+    return carrier.probing;
+  }
+
+  #use(next: Carrier<Client>): void {
+    if (next === this.#current) return;
+    const before = this.#current.own;
     this.#current = next;
-    if (before === undefined) return;
+    for (const forget of this.#abandoned) forget();
+    this.#abandoned.clear();
+    if (before === null) return;
     const cancel = hostTime.wait(pauseMs, () => this.#end(before));
     this.#open.set(before, cancel);
   }

@@ -9,9 +9,11 @@ import { askRedis, openIoRedis, redisKinds } from "./servers/kinds/redis.ts";
 import { client } from "./servers/kinds.ts";
 import { startMongodb } from "./servers/mongodb.ts";
 import { startProxy } from "./servers/proxy.ts";
-import { startPostgres, startRedis, startSentinel } from "./servers/servers.ts";
+import { type Server, startPostgres, startRedis, startRedisNode, startSentinel } from "./servers/servers.ts";
 import { isPassedOver, never } from "./servers/tools.ts";
-import { openNodeRedis, startCluster } from "./servers/topologies/redis.ts";
+import { openIoRedisCluster, openNodeRedis, shows, startCluster } from "./servers/topologies/redis.ts";
+import { topologies } from "./servers/topologies.ts";
+import type { Topology, TopologyClient } from "./servers/topology.ts";
 
 const host = "127.0.0.1";
 
@@ -32,6 +34,40 @@ async function expectOneWarning(election: Election, store: Store, pattern: RegEx
   await later(5_000);
   await election.findLeader();
   expect(warnings).toEqual([expect.stringMatching(pattern)]);
+}
+
+function findTopology(name: string): Topology {
+  return topologies.find((topology) => topology.name === name)!;
+}
+
+/** Starts the servers of a topology, and opens a client that has used them. */
+async function deploy(election: Election, name: string): Promise<TopologyClient & { servers: readonly Server[] }> {
+  const topology = findTopology(name);
+  const { servers } = await topology.start();
+  for (const { close } of servers) election.defer(close);
+  const own = await keep(election, topology.open(servers.map(({ port }) => port)));
+  await own.write!();
+  return { ...own, servers };
+}
+
+async function hang(servers: readonly Server[], ms: number): Promise<void> {
+  const pauses = servers.map((server) => server.pause());
+  await later(ms);
+  for (const { resume } of pauses) resume();
+}
+
+/** Shows that an election stays away from a busy client, although no copy could connect for a long time. */
+async function outlastHangBesideBusyClient(election: Election, topology: string): Promise<void> {
+  const { store, servers, occupy } = await deploy(election, topology);
+  const warnings: string[] = [];
+  await election.join(store, { onWarning: ({ message }) => warnings.push(message) });
+  await election.findLeader();
+  await occupy!();
+  // MongoDB gets its first copy only now.
+  await later(3_000);
+  await hang(servers, 15_000);
+  await election.findLeader();
+  expect(warnings).toEqual([]);
 }
 
 describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", { concurrent: true }, () => {
@@ -55,6 +91,9 @@ describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", { concurrent: true },
       await occupyMongoClient(own);
       await election.outlast([member], () => later(5 * election.tickMs), true);
     }, 1_200));
+
+  test("leads again after a long hang, beside a busy pool", () =>
+    Election.run((election) => outlastHangBesideBusyClient(election, mongodbKinds[0]!.name), 350));
 
   test("warns once if the copy cannot log in, without the password", () =>
     Election.run(async (election) => {
@@ -110,6 +149,94 @@ describe.skipIf(isPassedOver(redisKinds[0]!))("Redis", { concurrent: true }, () 
       const { resume } = sentinel.pause();
       await expectOneWarning(election, store, /^a copy .* no login within/).finally(resume);
     }));
+
+  test.each(["Redis Cluster with ioredis", "Redis Cluster with redis", "Redis Sentinel with redis"])(
+    "leads again after a long hang, while the client waits in BLPOP: %s",
+    (topology) => Election.run((election) => outlastHangBesideBusyClient(election, topology), 350),
+  );
+
+  /** A cluster of one node. */
+  async function startLoneNode(election: Election): ReturnType<typeof startRedisNode> {
+    const node = await keep(election, startRedisNode());
+    await askRedis(node.port, "config", "set", "cluster-announce-ip", host, "repl-diskless-sync-delay", "0");
+    await askRedis(node.port, "cluster", "addslotsrange", "0", "16383");
+    await shows(node.port, "cluster info", /cluster_state:ok/);
+    return node;
+  }
+
+  test.each(["Redis Cluster with ioredis", "Redis Cluster with redis"])(
+    "opens a new copy over a node that only the present copy knows: %s",
+    (topology) =>
+      Election.run(async (election) => {
+        const first = await startLoneNode(election);
+        const { store, write } = await keep(election, findTopology(topology).open([first.port]));
+        await write!();
+        await election.join(store, { onWarning() {} });
+        await election.findLeader();
+
+        const second = await keep(election, startRedisNode());
+        const id = await askRedis(first.port, "cluster", "myid");
+        await askRedis(second.port, "cluster", "meet", host, `${first.port}`, `${first.busPort}`);
+        await shows(second.port, "cluster nodes", new RegExp(`${id} .* 0-16383`));
+        await askRedis(second.port, "cluster", "replicate", id);
+        await shows(second.port, "info", /master_link_status:up/);
+        await askRedis(second.port, "cluster", "failover", "takeover");
+        await shows(second.port, "client list", /cmd=eval/);
+        await later(3_000);
+        await first.kill();
+
+        const newestId = Number(await askRedis(second.port, "client", "id"));
+        // Scripts become overdue, while logins go on.
+        await askRedis(second.port, "client", "pause", "3000", "write");
+        await until("a new connection carries the election", async () => {
+          const connections: string = await askRedis(second.port, "client", "list");
+          return [...connections.matchAll(/^id=(\d+) .* cmd=eval/gm)].some(([, id]) => Number(id) > newestId);
+        });
+        await election.findLeader();
+      }, 350),
+  );
+
+  test("starts without an error while the client from createSentinel waits in BLPOP", () =>
+    Election.run(async (election) => {
+      const { store, occupy } = await deploy(election, "Redis Sentinel with redis");
+      await occupy!();
+      // This is the first request of a job.
+      await store.findDataLoss!("job", AbortSignal.timeout(10_000));
+      store.close!();
+      const { errors } = await election.join(store);
+      await election.findLeader();
+      expect(errors).toEqual([]);
+    }, 1_000));
+
+  describe("names a wrong password in its warning, and does not show it:", () => {
+    const login = { username: "app", password: "s3cret-Of-the-test" };
+
+    async function changePassword(
+      election: Election,
+      port: number,
+      open: () => Promise<TopologyClient>,
+    ): Promise<void> {
+      await askRedis(port, "acl", "setuser", "app", "on", `>${login.password}`, "~*", "&*", "+@all");
+      const { store, write } = await keep(election, open());
+      await write!();
+      await askRedis(port, "acl", "setuser", "app", "resetpass", ">another");
+      await expectOneWarning(election, store, /^(?!.*s3cret)a copy .* Redis fails: WRONGPASS /s);
+    }
+
+    test("a cluster of ioredis", () =>
+      Election.run(async (election) => {
+        const { port } = await startLoneNode(election);
+        await changePassword(election, port, () => openIoRedisCluster(port, { redisOptions: login }));
+      }));
+
+    test("createSentinel", () =>
+      Election.run(async (election) => {
+        const { port } = await keep(election, startRedis());
+        const sentinel = await keep(election, startSentinel(port));
+        const settings = { name: "main", sentinelRootNodes: [{ host, port: sentinel.port }], nodeClientOptions: login };
+        await changePassword(election, port, () => openNodeRedis("redis", "createSentinel", settings));
+      }));
+  });
 
   test("reaches the primary of sentinels through the natMap of ioredis, also for wake-ups", () =>
     Election.run(async (election) => {

@@ -1,5 +1,6 @@
 /** Clients of the package `mongodb` that are like the user's. */
-import { type Connector, untilAborted } from "../../own-connection.ts";
+import { untilAborted } from "../../own-connection.ts";
+import type { Copier } from "../../spare-client.ts";
 
 /** What a client knows about its servers, and its connections to them. Each `hostAddress` prints as host and port. */
 interface Topology {
@@ -26,16 +27,19 @@ const ownOptions = {
   autoEncrypter: undefined,
 } as const;
 
+/** After this many milliseconds, a probe frees its connection of the pool. */
+const mostProbeMs = 3_000;
+
 /** Whether the program has closed a client. */
 export function hasEnded(client: MongoClient | undefined): boolean {
   return client?.s?.hasBeenClosed === true && !client.topology;
 }
 
 /** Opens copies of a client. */
-export function createConnector(original: MongoClient): Connector<MongoClient> {
+export function createCopier(original: MongoClient, describe: (error: unknown) => Error): Copier<MongoClient> {
   return {
-    async open(signal) {
-      const client = copy(original);
+    async open(known, signal) {
+      const client = copy(original, known);
       const connecting = client.connect();
       try {
         await untilAborted(connecting, signal);
@@ -47,24 +51,35 @@ export function createConnector(original: MongoClient): Connector<MongoClient> {
       }
     },
     end,
+    describe,
   };
+}
+
+/** Asks the primary for any answer. */
+export async function probe(client: MongoClient): Promise<void> {
+  // A closed client would connect again.
+  if (hasEnded(client)) throw new Error("the client has ended");
+  await client
+    .db("admin")
+    .command({ ping: 1 }, { readPreference: "primary", signal: AbortSignal.timeout(mostProbeMs) });
 }
 
 /**
  * A client keeps only its parsed options, which no constructor takes, so they are assigned. Its URL may be invalid
  * without them, such as one with an `authMechanism` and no user. So the constructor gets another, of which nothing stays.
  */
-function copy(original: MongoClient): MongoClient {
+function copy(original: MongoClient, known: readonly MongoClient[]): MongoClient {
   const { options } = original.s!;
   const client = new (original.constructor as new (url: string) => MongoClient)("mongodb://replaced.invalid");
   for (const name of Reflect.ownKeys(options)) Reflect.set(client.s!.options, name, Reflect.get(options, name));
-  Object.assign(client.s!.options, ownOptions, { hosts: listHosts(original) });
+  Object.assign(client.s!.options, ownOptions, { hosts: listHosts(original, known) });
   return client;
 }
 
-/** The servers in the URL, and those that the client has found since. The former may all be down. */
-function listHosts({ s, topology }: MongoClient): readonly object[] {
-  const found = [...(topology?.description.servers.values() ?? [])].map(({ hostAddress }) => hostAddress);
+/** The servers in the URL, and those that some clients have found since. The former may all be down. */
+function listHosts({ s }: MongoClient, known: readonly MongoClient[]): readonly object[] {
+  const servers = known.flatMap(({ topology }) => [...(topology?.description.servers.values() ?? [])]);
+  const found = servers.map(({ hostAddress }) => hostAddress);
   const hosts = new Map([...s!.options.hosts, ...found].map((host) => [String(host), host]));
   return [...hosts.values()];
 }

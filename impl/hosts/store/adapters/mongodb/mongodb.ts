@@ -8,7 +8,7 @@ import { checkLabel, checkName } from "../../limits.ts";
 import { showName } from "../../secrets.ts";
 import { SpareClient } from "../../spare-client.ts";
 import { describeForeignRecord, type Store, type StoredRecord } from "../../store.ts";
-import { createConnector, hasEnded, type MongoClient } from "./mongodb-client.ts";
+import { createCopier, hasEnded, type MongoClient, probe } from "./mongodb-client.ts";
 
 /** The methods of a `Db` of the package `mongodb` that are used. */
 export interface MongoDatabase {
@@ -39,8 +39,8 @@ const mostNameBytes = 2_000;
  * Whatever the client's settings are, it uses the primary, and a write counts when a majority has it on disk.
  *
  * Elections use the pool of the client, and the renewals of up to 2,000 are one command. Once a command is overdue or
- * fails repeatedly, they move to a copy of the client, which begins with the servers that the client knows. If the copy
- * cannot connect, they use the client again, with a warning.
+ * fails repeatedly, they move to a copy of the client, which begins with the servers that are known by then. If no
+ * copy works while the client answers, they use the client again, with a warning.
  *
  * A command waits for each document that a transaction holds. It is then split into 16, once a tick, unless the server
  * holds up all writes. Other elections can lose their reigns before the held documents are alone: if several are held,
@@ -137,7 +137,7 @@ class Collection implements BatchStore {
   constructor(database: MongoDatabase, name: string) {
     [this.#database, this.#name] = [database, name];
     const { client } = database as Partial<Database>;
-    this.#spare = client?.s?.options === undefined ? null : new SpareClient(createConnector(client), describe);
+    this.#spare = client?.s?.options === undefined ? null : new SpareClient(client, createCopier(client, describe));
   }
 
   get warnings(): readonly Error[] {
@@ -148,7 +148,7 @@ class Collection implements BatchStore {
     // Another connection would wait too, so the batch goes on.
     if ((await this.#tryWrite()) === "paused") throw new HostError("store", "MongoDB holds up all writes\nWait.");
     // The batch may wait for a document, so its split must not wait for a login. Until then, the user's client serves.
-    if (!this.#isClosed) this.#spare?.reconnect().catch(() => {});
+    if (!this.#isClosed) this.#spare?.reconnect(probe).catch(() => {});
   }
 
   close(): void {
@@ -226,7 +226,7 @@ class Collection implements BatchStore {
       const command = { update: this.#name, updates, writeConcern: { w: "majority", j: true, wtimeout: limitMs } };
       // It may have to open a connection first. So it gets as much more time as another login takes.
       const cancel = hostTime.wait(2 * limitMs, async () => {
-        if (!this.#isClosed) await this.#spare?.reconnect().catch(() => {});
+        if (!this.#isClosed) await this.#spare?.reconnect(probe).catch(() => {});
         resolve("silent");
       });
       // It goes on after that, so that the client keeps its connection.
@@ -277,9 +277,12 @@ class Collection implements BatchStore {
   /** `signal` ends the command in the client, and `maxTimeMS` in the server. */
   async #run<Answer>(command: object, signal: AbortSignal, limitMs: number): Promise<Answer> {
     try {
-      const options = { readPreference: "primary", signal };
-      const database = this.#spare?.client?.db((this.#database as Partial<Database>).databaseName!) ?? this.#database;
-      return (await database.command({ ...command, maxTimeMS: limitMs }, options)) as Answer;
+      const { client: original, databaseName } = this.#database as Partial<Database>;
+      const send = (client: MongoClient | undefined): Promise<object> => {
+        const database = client === original ? this.#database : client!.db(databaseName!);
+        return database.command({ ...command, maxTimeMS: limitMs }, { readPreference: "primary", signal });
+      };
+      return (await (this.#spare?.ask(send, signal) ?? send(original))) as Answer;
     } catch (error) {
       this.#hasGivenUp ||= Object(error).name === "MongoTopologyClosedError";
       throw describe(error);

@@ -1,4 +1,4 @@
-/** Copies of the clients of the package `ioredis`. Each begins with the servers that the user's client knows by now. */
+/** Copies of the clients of the package `ioredis`. Each begins with the servers that are known by now. */
 import { hostTime } from "../../../portable/time.ts";
 import { OwnConnection, untilAborted } from "../../own-connection.ts";
 import { type Address, type Client, end, logIn } from "./redis-client.ts";
@@ -40,10 +40,21 @@ export function openServer(client: Client, settings: object, signal: AbortSignal
   return logIn(client.duplicate({ ...withoutRetries, ...settings }), signal, lost);
 }
 
-/** Opens a client of a cluster. It connects to a node only when it needs it, since another one may hang. */
-export function openCluster(client: Client, signal: AbortSignal): Promise<Client> {
+/**
+ * Opens a client of a cluster. It connects to a node only when it needs it, since another one may hang.
+ *
+ * @param known - the clients with whose nodes it begins
+ * @param report - takes each error of the copy
+ */
+export function openCluster(
+  client: Client,
+  known: readonly Client[],
+  signal: AbortSignal,
+  report: (error: unknown) => void,
+): Promise<Client> {
   const cluster = client as Cluster;
-  const found = cluster.nodes("all").map(({ options }) => ({ host: options!.host, port: options!.port }));
+  const nodes = known.flatMap((each) => (each as Cluster).nodes("all"));
+  const found = nodes.map(({ options }) => ({ host: options!.host, port: options!.port }));
   // A listed node may have its own password, and the later of two equal addresses counts.
   const copy = cluster.duplicate([...found, ...cluster.startupNodes], {
     lazyConnect: true,
@@ -52,6 +63,7 @@ export function openCluster(client: Client, signal: AbortSignal): Promise<Client
     slotsRefreshTimeout: Math.min(cluster.options.slotsRefreshTimeout, mostSlotsMs),
     redisOptions: { ...cluster.options.redisOptions, disconnectTimeout },
   });
+  copy.on("error", report);
   return logIn(copy, signal, () => {});
 }
 

@@ -1,4 +1,4 @@
-/** Copies of the clients of the package `redis`. Each begins with the servers that the user's client knows by now. */
+/** Copies of the clients of the package `redis`. Each begins with the servers that are known by now. */
 import { type Address, type Client, logIn } from "./redis-client.ts";
 
 /** The options for the connections to one kind of server. */
@@ -33,11 +33,21 @@ export function openServer(client: Client, signal: AbortSignal, lost: () => void
   return logIn(client.duplicate({ socket }), signal, lost, sockets.close);
 }
 
-/** Opens a client of a cluster. It connects to a node only when it needs it, since another one may hang. */
-export function openCluster(client: Client, signal: AbortSignal): Promise<Client> {
-  const { masters, replicas } = client as Cluster;
+/**
+ * Opens a client of a cluster. It connects to a node only when it needs it, since another one may hang.
+ *
+ * @param known - the clients with whose nodes it begins
+ * @param report - takes each error of the copy
+ */
+export function openCluster(
+  client: Client,
+  known: readonly Client[],
+  signal: AbortSignal,
+  report: (error: unknown) => void,
+): Promise<Client> {
+  const nodes = (known as readonly Cluster[]).flatMap(({ masters, replicas }) => [...masters, ...replicas]);
   const { rootNodes, defaults, nodeAddressMap: map } = readOptions(client);
-  const found = [...masters, ...replicas].map(({ address, host, port }) => {
+  const found = listOnce(nodes).map(({ address, host, port }) => {
     const mapped = typeof map === "function" ? map(address) : map?.[address];
     return { socket: mapped ?? { host, port } };
   });
@@ -48,6 +58,7 @@ export function openCluster(client: Client, signal: AbortSignal): Promise<Client
     minimizeConnections: true,
     useReplicas: false,
   });
+  copy.on("error", report);
   return logIn(copy, signal, () => {}, sockets.close);
 }
 
@@ -59,11 +70,22 @@ export function isSentinel(client: object): boolean {
 /** The logins since the last one that has succeeded, for each client from `createSentinel`. */
 const sentinelLogins = new WeakMap<Client, number>();
 
-/** Opens a client that follows the sentinels. It would wait for ever for a silent one, so logins take turns. */
-export async function openSentinel(client: Client, signal: AbortSignal, lost: () => void): Promise<Client> {
+/**
+ * Opens a client that follows the sentinels. It would wait for ever for a silent one, so logins take turns.
+ *
+ * @param known - the clients with whose sentinels it begins
+ * @param report - takes each error of the copy
+ */
+export async function openSentinel(
+  client: Client,
+  known: readonly Client[],
+  signal: AbortSignal,
+  lost: () => void,
+  report: (error: unknown) => void = () => {},
+): Promise<Client> {
   const { sentinelRootNodes, nodeClientOptions, sentinelClientOptions } = readOptions(client);
-  const followed = (client as Sentinel).getSentinelNode();
-  const all = followed === undefined ? sentinelRootNodes : [followed, ...sentinelRootNodes];
+  const followed = known.flatMap((each) => (each as Sentinel).getSentinelNode() ?? []);
+  const all = listOnce([...followed, ...sentinelRootNodes]);
   const first = (sentinelLogins.get(client) ?? 0) % all.length;
   sentinelLogins.set(client, first + 1);
   const sockets = new Sockets();
@@ -74,9 +96,18 @@ export async function openSentinel(client: Client, signal: AbortSignal, lost: ()
     masterPoolSize: 1,
     replicaPoolSize: 0,
   });
+  copy.on("error", report);
+  // Only this event tells why the primary refuses the login.
+  copy.on("client-error", ({ error }) => report(error));
   await logIn(copy, signal, lost, sockets.close);
   sentinelLogins.delete(client);
   return copy;
+}
+
+/** Leaves out repeated addresses. A silent server would hold up the login once for each. */
+function listOnce<Node extends Address>(nodes: readonly Node[]): readonly Node[] {
+  const byAddress = new Map(nodes.map((node) => [`${node.host}:${node.port}`, node]));
+  return [...byAddress.values()];
 }
 
 /**

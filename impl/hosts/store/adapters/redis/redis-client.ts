@@ -18,11 +18,13 @@ export interface Client {
     readonly db?: number;
     readonly sentinels?: readonly Address[] | null;
     readonly sentinelPassword?: string;
+    readonly redisOptions?: { readonly password?: unknown };
   };
   /** The state of a connection of `ioredis`. */
   readonly condition?: { readonly select?: number } | null;
   duplicate(...overrides: readonly object[]): Client;
   on(event: "error" | "end", listener: (error: unknown) => void): unknown;
+  on(event: "client-error", listener: (event: { readonly error: unknown }) => void): unknown;
   on(event: "message", listener: (channel: unknown, message: unknown) => void): unknown;
   connect(): Promise<unknown>;
   call(...command: readonly string[]): Promise<unknown>;
@@ -34,7 +36,7 @@ export interface Client {
 /** The passwords of a client. */
 export function listSecrets(client: object): readonly unknown[] {
   const { options } = client as Client;
-  return [options?.password, options?.sentinelPassword];
+  return [options?.password, options?.sentinelPassword, options?.redisOptions?.password];
 }
 
 /** The database that a client of `ioredis` has selected now. The package `redis` does not tell. */

@@ -1,6 +1,6 @@
 /** The way of requests to Redis: which copy of the user's client carries them, and when it is replaced. */
-import { OwnConnection, untilAborted } from "../../own-connection.ts";
-import { SpareClient } from "../../spare-client.ts";
+import { OwnConnection } from "../../own-connection.ts";
+import { type Copier, type Probe, SpareClient } from "../../spare-client.ts";
 import * as ioRedis from "./ioredis-copies.ts";
 import * as nodeRedis from "./node-redis-copies.ts";
 import { type Client, end, isCluster } from "./redis-client.ts";
@@ -10,7 +10,7 @@ export interface RedisLink<Connection> {
   readonly warnings?: readonly Error[];
   ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal): Promise<T>;
   connect?(): Promise<unknown>;
-  reconnect?(signal: AbortSignal): Promise<unknown>;
+  reconnect?(signal: AbortSignal, probe: Probe<Connection>): Promise<unknown>;
   close?(): void;
 }
 
@@ -49,7 +49,7 @@ export function openPrimary(
 ): Promise<Client> {
   if (sentinels !== null) return sentinels.openPrimary(settings, signal, lost);
   if ("defineCommand" in client) return ioRedis.openServer(client, settings, signal, lost);
-  if (nodeRedis.isSentinel(client)) return nodeRedis.openSentinel(client, signal, lost);
+  if (nodeRedis.isSentinel(client)) return nodeRedis.openSentinel(client, [client], signal, lost);
   return nodeRedis.openServer(client, signal, lost);
 }
 
@@ -94,24 +94,24 @@ export function linkToServers<Connection extends object>(
   describe: (error: unknown) => Error,
 ): RedisLink<Connection> {
   const client = original as unknown as Client;
-  const open = (signal: AbortSignal): Promise<Client> => {
-    if (!isCluster(client)) return nodeRedis.openSentinel(client, signal, () => {});
-    return client.isCluster === true ? ioRedis.openCluster(client, signal) : nodeRedis.openCluster(client, signal);
+  const open: Copier<Client>["open"] = (known, signal, report) => {
+    if (!isCluster(client)) return nodeRedis.openSentinel(client, known, signal, () => {}, report);
+    const { openCluster } = client.isCluster === true ? ioRedis : nodeRedis;
+    return openCluster(client, known, signal, report);
   };
-  const spare = new SpareClient<Client>({ open, end }, describe);
+  const spare = new SpareClient<Client>(client, { open, end, describe });
+  const connect = async (): Promise<void> => {
+    // A client that the program has not opened cannot serve.
+    if (spare.client === null && client.isOpen === false) await spare.open();
+    else await spare.connect();
+  };
   return {
     warnings: spare.warnings,
-    async connect() {
-      if (spare.client !== null) return;
-      // A client that the program has not opened cannot serve.
-      if (client.isOpen === false) await spare.reconnect();
-      else spare.reconnect().catch(() => {});
-    },
-    reconnect: () => spare.reconnect(),
-    ask: (use, signal) => {
-      const own = spare.client as Connection | null;
-      // What waits in a copy ends with it. What waits in the user's client is counted, and limited.
-      return own === null ? use(original) : untilAborted(use(own), signal);
+    connect,
+    reconnect: (_signal, probe) => spare.reconnect((connection) => probe(connection as unknown as Connection)),
+    async ask(use, signal) {
+      await connect();
+      return spare.ask((connection) => use(connection as unknown as Connection), signal);
     },
     close: () => spare.close(),
   };

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, endWithClient, readAdapterOptions, shareStore } from "../../adapter.ts";
-import type { BatchStore } from "../../batch-store.ts";
+import type { BatchOptions, BatchStore } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
 import { untilAborted } from "../../own-connection.ts";
 import { topicOf } from "../../releases.ts";
@@ -65,6 +65,9 @@ redis.call('HSET', key, 'version', new, 'epoch', epoch, 'holder', holder, 'lease
 if topic ~= '' then redis.pcall('PUBLISH', '${releaseChannel}', topic) end
 return 1`;
 
+/** Shows that the server of a key answers. */
+const probeScript = "return 1";
+
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/^(NOAUTH|WRONGPASS)|AUTH|password/, "Check the user and the password of the client."],
   [/NOPERM|ACL|can't (run|access)/, "Allow this user EVAL, HMGET, HGET, HLEN and HSET on the keys of elections."],
@@ -97,8 +100,8 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * answers, elections stay with their primary. A client from `createSentinel` of `redis` is copied, and the copy follows
  * the events of a sentinel. Version 5 cannot copy that client, so it is used directly, without wake-ups.
  *
- * A copy begins with the nodes or sentinels that the client knows by then. While the copy for a cluster or for
- * `createSentinel` cannot connect, elections use the client itself, with a warning.
+ * A copy begins with the nodes or sentinels that the client and the present copy know. If no copy for a cluster or for
+ * `createSentinel` works while the client answers, elections use the client itself, with a warning.
  *
  * @throws HostError `option` if the client or an option is wrong
  */
@@ -121,8 +124,16 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
       durability.close();
     };
     const batches = { ...makeBatches(client, link), close };
+    const openPart = (part: string): [BatchStore, BatchOptions] => {
+      const reconnect = async (signal: AbortSignal): Promise<unknown> =>
+        link.reconnect?.(signal, (connection) => probe(connection, part || prefix));
+      return [
+        { ...batches, reconnect },
+        { timeoutMs, size: 1_000 },
+      ];
+    };
     // In a cluster, no key waits for the node of another.
-    const parts = gatherParts(isCluster(client) ? (key) => key : () => "", () => [batches, { timeoutMs, size: 1_000 }]);
+    const parts = gatherParts(isCluster(client) ? (key) => key : () => "", openPart);
     const store = { ...parts, warnings: link.warnings ?? [], findDataLoss: makeLossFinder(client, link, durability) };
     if (own === null) return store;
     const releases = findReleases(client);
@@ -148,7 +159,9 @@ function linkBeside(client: Client, database: number | undefined, timeoutMs: num
   return linkToPrimary(client, database, timeoutMs);
 }
 
-function describeError(client: object, error: unknown): Error {
+function describeError(client: object, failure: unknown): Error {
+  // A cluster of `ioredis` only says that it has failed to refresh its slots. The reason is the error of a node.
+  const error: unknown = Object(failure).lastNodeError ?? failure;
   const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
   return describeFailure("Redis", error, remedy, listSecrets(client));
 }
@@ -179,7 +192,6 @@ function makeBatches(client: object, link: Link): BatchStore {
       .catch((error: unknown) => Promise.reject(describe(error)));
   return {
     connect: async () => link.connect?.().catch((error: unknown) => Promise.reject(describe(error))),
-    reconnect: async (signal) => link.reconnect?.(signal),
     async readMany(keys, signal) {
       const items = keys.map((key) => [key]);
       return (await run(readScript, items, signal)).map((answer, index) => {
@@ -201,6 +213,11 @@ function makeBatches(client: object, link: Link): BatchStore {
       );
     },
   };
+}
+
+/** Asks the server of a key for any answer. The user may lack the permission for this key. */
+async function probe(connection: Client, key: string): Promise<void> {
+  await evaluate(connection, probeScript, [key]).catch((error: unknown) => isReply(error) || Promise.reject(error));
 }
 
 async function evaluate(connection: Client, script: string, [key, ...values]: readonly string[]): Promise<unknown> {

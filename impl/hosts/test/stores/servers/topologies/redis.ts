@@ -18,7 +18,7 @@ interface NodeRedis extends NodeRedisClient, Emitter {
 const host = "127.0.0.1";
 const { missing } = redisKinds[0]!;
 
-const shows = (port: number, command: string, pattern: RegExp): Promise<void> =>
+export const shows = (port: number, command: string, pattern: RegExp): Promise<void> =>
   until(`${command} shows ${pattern}`, async () => pattern.test(await askRedis(port, ...command.split(" "))));
 
 /** A sentinel and the primary, which die together, and another sentinel with the replica. */
@@ -79,6 +79,11 @@ function useIoRedis(connection: IoRedis): TopologyClient {
   };
 }
 
+export async function openIoRedisCluster(port: number, settings: object = {}): Promise<TopologyClient> {
+  const { Cluster } = await client<{ Cluster: new (nodes: readonly object[], settings: object) => IoRedis }>("ioredis");
+  return useIoRedis(new Cluster([{ host, port }], settings));
+}
+
 export async function openNodeRedis(name: string, creator: string, settings: object): Promise<TopologyClient> {
   const connection = (await client<Record<string, (settings: object) => NodeRedis>>(name))[creator]!(settings);
   connection.on("error", () => {});
@@ -119,10 +124,7 @@ export const redisTopologies: readonly Topology[] = [
     name: "Redis Cluster with ioredis",
     missing,
     start: startCluster,
-    async open([port]) {
-      const { Cluster } = await client<{ Cluster: new (nodes: readonly object[]) => IoRedis }>("ioredis");
-      return useIoRedis(new Cluster([{ host, port }]));
-    },
+    open: ([port]) => openIoRedisCluster(port!),
   },
   {
     name: "Redis Cluster with redis",
