@@ -96,8 +96,8 @@ export function linkToServers<Connection extends object>(
   const client = original as unknown as Client;
   const open: Copier<Client>["open"] = (known, signal, report) => {
     if (!isCluster(client)) return nodeRedis.openSentinel(client, known, signal, () => {}, report);
-    const { openCluster } = client.isCluster === true ? ioRedis : nodeRedis;
-    return openCluster(client, known, signal, report);
+    if (client.isCluster === true) return ioRedis.openCluster(client, known, signal, report);
+    return nodeRedis.openCluster(client, known, signal, report);
   };
   const spare = new SpareClient<Client>(client, { open, end, describe });
   const connect = async (): Promise<void> => {
