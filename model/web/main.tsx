@@ -3,7 +3,16 @@ import { render } from "preact";
 import { addAlgorithms } from "./play/game.ts";
 import { App } from "./view/app.tsx";
 
-addAlgorithms();
+/** Returns the message of an error that the user's file throws, or `null`. */
+function loadOwnFile(): string | null {
+  try {
+    addAlgorithms();
+    return null;
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
 const page = document.querySelector("#page")!;
 page.replaceChildren();
-render(<App />, page);
+render(<App thrown={loadOwnFile()} />, page);

@@ -118,7 +118,7 @@ function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scrip
           service.tell("saved", "");
         } else {
           terminal.err(result.problem);
-          service.tell("problem", result.problem);
+          service.tell("problem", result.problem, true);
         }
         isFirst = false;
       });

@@ -41,6 +41,21 @@ function ask(address: string, options: { readonly method?: string; readonly head
   });
 }
 
+/** Connects as a page does. `told` is the first event that it gets. */
+async function listen(address: string): Promise<{ readonly told: Promise<string> }> {
+  const events = await new Promise<IncomingMessage>((resolve) => {
+    // The connection ends with the command.
+    request(new URL("/events", address), resolve)
+      .on("error", () => {})
+      .end();
+  });
+  events.on("error", () => {});
+  const told = new Promise<string>((resolve) => {
+    events.on("data", (part) => String(part).includes("event: ") && resolve(String(part)));
+  });
+  return { told };
+}
+
 describe("The page", () => {
   test("is served only on this machine, and only to requests for its own host name", async () => {
     const { status } = await served(["raft"], async (address) => {
@@ -70,22 +85,26 @@ describe("The page", () => {
     writeFileSync(file, exampleProtocol("mine", true));
     await served(["./mine.ts"], async (address) => {
       expect(address).toMatch(/#own$/);
-      const events = await new Promise<IncomingMessage>((resolve) => {
-        // The connection ends with the command.
-        request(new URL("/events", address), resolve)
-          .on("error", () => {})
-          .end();
-      });
-      events.on("error", () => {});
-      const told = new Promise<string>((resolve) => {
-        events.on("data", (part) => String(part).startsWith("event") && resolve(String(part)));
-      });
+      const { told } = await listen(address);
       const script = async (): Promise<string> => (await ask(new URL("/own.js", address).href)).body;
       expect((await ask(address)).body).toContain('<script src="own.js"></script><script src="page.js">');
       expect(await script()).toMatch(/^function interregnumOwn\(\)/);
       writeFileSync(file, `${readFileSync(file, "utf8")}\nconsole.info("changed");\n`);
       expect(await told).toContain("event: saved");
       expect(await script()).toContain("changed");
+    });
+  });
+
+  test("tells a page that is loaded later that the file does not compile", { tags: "long" }, async () => {
+    const file = join(directory, "broken.ts");
+    writeFileSync(file, exampleProtocol("broken", true));
+    await served(["./broken.ts"], async (address) => {
+      await expect.poll(async () => (await ask(new URL("/own.js", address).href)).body).not.toBe("");
+      const first = await listen(address);
+      writeFileSync(file, "export default {{");
+      expect(await first.told).toContain("event: problem");
+      const reloaded = await listen(address);
+      expect(await reloaded.told).toMatch(/event: problem\ndata: .*broken\.ts/);
     });
   });
 

@@ -13,8 +13,12 @@ export interface ServedFile {
 export interface Service {
   /** The URL, with a slash at the end. */
   readonly address: string;
-  /** Sends an event to every open page: see {@link eventsPath}. */
-  tell(event: string, data: string): void;
+  /**
+   * Sends an event to every open page: see {@link eventsPath}.
+   *
+   * @param isLasting - whether pages that are opened later get it too, until the next event
+   */
+  tell(event: string, data: string, isLasting?: boolean): void;
   close(): void;
 }
 
@@ -61,6 +65,7 @@ const headers = {
  */
 export async function serve(files: ReadonlyMap<string, ServedFile>, port: number): Promise<Service> {
   const listeners = new Set<ServerResponse>();
+  let lasting = "";
   const server = createServer((request, response) => {
     const refusal = refusalOf(request, (server.address() as AddressInfo).port);
     const path = (request.url ?? "/").replace(/\?.*$/, "");
@@ -69,7 +74,7 @@ export async function serve(files: ReadonlyMap<string, ServedFile>, port: number
       const { status, why } = refusal ?? { status: 404, why: "There is no such file." };
       response.writeHead(status, { ...headers, "content-type": "text/plain; charset=utf-8" }).end(`${why}\n`);
     } else if (file === undefined) {
-      response.writeHead(200, { ...headers, "content-type": "text/event-stream" }).write(":\n\n");
+      response.writeHead(200, { ...headers, "content-type": "text/event-stream" }).write(`:\n\n${lasting}`);
       listeners.add(response);
       response.on("close", () => listeners.delete(response));
     } else {
@@ -83,8 +88,10 @@ export async function serve(files: ReadonlyMap<string, ServedFile>, port: number
   });
   return {
     address: `http://${host}:${(server.address() as AddressInfo).port}/`,
-    tell: (event, data) => {
-      for (const response of listeners) response.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`);
+    tell: (event, data, isLasting = false) => {
+      const text = `event: ${event}\ndata: ${JSON.stringify(data)}\n\n`;
+      lasting = isLasting ? text : "";
+      for (const response of listeners) response.write(text);
     },
     close: () => {
       server.close();

@@ -21,7 +21,8 @@ let visits = 0;
 /** How far the map and the museum were scrolled when the user left them. */
 const scrolled = new Map<string, number>();
 
-export function App(): JSX.Element | null {
+/** @param thrown - the message of the error that the user's file has thrown, or `null` */
+export function App({ thrown }: { readonly thrown: string | null }): JSX.Element | null {
   /** `visit` is a different number for each view that is opened. */
   const [{ view, visit }, setShown] = useState<{ readonly view: View | null; readonly visit: number }>({
     view: null,
@@ -47,7 +48,7 @@ export function App(): JSX.Element | null {
     return () => removeEventListener("hashchange", onAddress);
   }, []);
   useLayoutEffect(() => scrollTo(0, scrolled.get(view?.name ?? "") ?? 0), [visit]);
-  const ownProblem = useOwnFile();
+  const ownProblem = useOwnFile(thrown);
   /** Opens another run. The browser's Back returns to the one before. */
   const openRun = (opened: Opened): void => {
     address.current = addressOf({ ...opened.run, at: opened.run.places.length - 1 });
@@ -82,7 +83,11 @@ export function App(): JSX.Element | null {
           ))}
         </nav>
       </header>
-      {ownProblem !== null && <pre class="problem">{ownProblem}</pre>}
+      {ownProblem !== null && (
+        <pre class="problem" role="alert">
+          {ownProblem}
+        </pre>
+      )}
       {problem !== null && (
         <p class="problem" role="alert">
           {problem}
