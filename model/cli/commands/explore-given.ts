@@ -63,7 +63,7 @@ export async function givenBy(
   const { loaded } = subject;
   const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given!, subject));
   if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
-  return { hash: `#own${setting}`, ...ownScript(loaded, context.terminal) };
+  return { hash: `#own${setting}`, ...ownScript(loaded, argument, context.terminal) };
 }
 
 /** The most processes of an address. */
@@ -81,12 +81,15 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
       `explore: --nodes is ${nodes}\nThe page shows up to ${mostPlayed} processes.`,
     );
   }
-  const usual: Readonly<Record<string, unknown>> = {
-    ...(given.crisis === undefined ? calmScenario : scenarioOf(crisisOf(given.crisis), { nodes })),
-  };
+  // The page fits the faults of an address without changes to the algorithm, and takes any other as it is.
+  const usual = [{ nodes }, { nodes, model, isOwn: !isBuiltIn }].map((setting): Readonly<Record<string, unknown>> => {
+    return { ...(given.crisis === undefined ? calmScenario : scenarioOf(crisisOf(given.crisis), setting)) };
+  });
+  const isChanged = ([name, value]: readonly [string, unknown]): boolean =>
+    usual.some((one) => !isDeepStrictEqual(value, one[name]));
   const processes = isBuiltIn ? Array.from({ length: nodes }, (_, i) => i + 1) : undefined;
   const changes = {
-    ...Object.fromEntries(Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, usual[name]))),
+    ...Object.fromEntries(Object.entries(fields).filter(isChanged)),
     ...(Object.keys(given.bound).length > 0 && { bounds }),
     ...(Object.keys(given.set).length > 0 && { parameters: parametersFrom(given.set, model, processes) }),
   };
@@ -98,7 +101,7 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
 }
 
 /** The script for a user's own protocol. */
-function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scripts" | "watch"> {
+function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<GivenToPage, "scripts" | "watch"> {
   const title = basename(loaded.file);
   if (findForeign(loaded.model.protocol) !== undefined) {
     throw new InputError(
@@ -111,7 +114,7 @@ function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scrip
     scripts: new Map([["/own.js", scriptOf(() => script)]]),
     async watch(service) {
       let isFirst = true;
-      return bundled(loaded, title, (result) => {
+      return bundled(loaded, { title, file: quoted(argument) }, (result) => {
         if ("script" in result) {
           script = result.script;
           if (!isFirst) terminal.err(`Loaded ${title} again.`);
@@ -138,10 +141,11 @@ async function traceIn(path: string, context: Context): Promise<GivenToPage> {
   const { loaded } = subject;
   const name = earlier === undefined ? subject.name : nameEarlier(earlier);
   if (earlier !== undefined) context.terminal.err(describeChange(earlier));
-  const own = loaded === undefined ? null : ownScript(loaded, context.terminal);
-  const { scenario, parameters } = file;
-  const { initial, steps } = trace;
-  const run = runScript({ algorithm: own === null ? name : "own", scenario, parameters, initial, steps });
+  const own = loaded === undefined ? null : ownScript(loaded, subject.title, context.terminal);
+  const { scenario, parameters, claim } = file;
+  const { initial, steps, repeatsFrom } = trace;
+  const algorithm = own === null ? name : "own";
+  const run = runScript({ algorithm, scenario, parameters, claim, initial, steps, repeatsFrom });
   return { scripts: new Map([...(own?.scripts ?? []), run]), hash: "#trace", watch: own?.watch ?? nothingToWatch };
 }
 

@@ -8,14 +8,19 @@ import type { Loaded } from "../load/load.ts";
 /** The last result: a script, or why there is none. */
 export type OwnScript = { readonly script: string } | { readonly problem: string };
 
+interface OwnNames {
+  readonly title: string;
+  readonly file: string;
+}
+
 /**
  * Bundles a file now and after each change.
  *
- * @param title - what the page calls the protocol
+ * @param names - what the page calls the protocol, and its file in the commands that it prints
  * @param take - called with each result
  * @returns a function that stops watching the files
  */
-export async function bundled(loaded: Loaded, title: string, take: (result: OwnScript) => void): Promise<() => void> {
+export async function bundled(loaded: Loaded, names: OwnNames, take: (result: OwnScript) => void): Promise<() => void> {
   const { context, formatMessages } = await import("esbuild");
   const own = createRequire(import.meta.url);
   const plugin: Plugin = {
@@ -34,7 +39,7 @@ export async function bundled(loaded: Loaded, title: string, take: (result: OwnS
     },
   };
   const building = await context({
-    stdin: { contents: entryOf(loaded, title), resolveDir: dirname(loaded.file), loader: "js" },
+    stdin: { contents: entryOf(loaded, names), resolveDir: dirname(loaded.file), loader: "js" },
     tsconfigRaw: { compilerOptions: loaded.compilerOptions },
     bundle: true,
     write: false,
@@ -53,13 +58,13 @@ export async function bundled(loaded: Loaded, title: string, take: (result: OwnS
 }
 
 /** A module that exports the file's model in the form that the page needs. */
-function entryOf({ file, exported, parts }: Loaded, title: string): string {
+function entryOf({ file, exported, parts }: Loaded, names: OwnNames): string {
   const model =
     "model" in exported
       ? "{ claims: [], ...file.default }"
       : `{ protocol: file.${exported.protocol}, claims: [], ${parts.map((part) => `${part}: file.${part}`).join(", ")} }`;
   return [
     `import * as file from ${JSON.stringify(file)};`,
-    `export const algorithms = { own: { model: ${model}, title: ${JSON.stringify(title)}, line: "", bounds: {} } };`,
+    `export const algorithms = { own: { model: ${model}, ...${JSON.stringify(names)}, line: "", bounds: {} } };`,
   ].join("\n");
 }

@@ -1,20 +1,12 @@
 /** Decides for the current state whether the cluster always returns to one leader in infinite runs. */
 
-import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
-import { withClaims } from "../../catalogue/leaders.ts";
-import { recoveryClaims } from "../../catalogue/recoveries.ts";
+import type { Claim } from "../../../spec/claim.ts";
 import { answering, asWidest, isFinished } from "../../checker/decide/index.ts";
 import type { Verdict } from "../../checker/index.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
-import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";
+import { boundsFrom, endlessClaims, type Game, gameOf } from "./game.ts";
 import type { EndlessFinding, Question, Report } from "./lookahead.ts";
-
-/** The claims about infinite runs: those of the crisis matrix, and those of the algorithm. */
-export function endlessClaims({ algorithm }: Pick<Setting, "algorithm">): readonly LivenessClaim[] {
-  const own = algorithms[algorithm]!.model.claims.filter((claim: Claim) => isLiveness(claim));
-  return withClaims({ claims: recoveryClaims() }, own) as readonly LivenessClaim[];
-}
 
 /**
  * Whether a claim can be decided from any state.

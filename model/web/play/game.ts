@@ -1,6 +1,6 @@
 /** The setting of a game: an algorithm, the number of processes, and the possible faults. */
 
-import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { leadersOfEpochs } from "../../../spec/claims/election.ts";
 import type { Crisis } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -9,6 +9,7 @@ import { allCrises, type FurtherCrisis, namedCrises, scenarioOf } from "../../ca
 import { earlierVersions, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
+import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
 import type { Scenario, Snapshot } from "../../checker/index.ts";
 import { Simulation } from "../../checker/simulate/simulation.ts";
@@ -35,6 +36,8 @@ export interface PlayedAlgorithm extends Algorithm {
   readonly isExhibit?: true;
   /** Whether it is a version from before a correction. The menu does not offer these. */
   readonly isEarlier?: true;
+  /** For a user's own protocol: its file, as a command takes it. */
+  readonly file?: string;
 }
 
 /** A setting that can be played. */
@@ -60,32 +63,44 @@ for (const earlier of Object.values(earlierVersions).flat()) {
   };
 }
 
-/** The same setting with another algorithm. Parameters and bounds are left out, because they belong to the old one. */
-export function withAlgorithm({ faults: names, nodes, changes = {} }: Setting, algorithm: string): Setting {
-  const {
-    parameters: _parameters,
-    bounds: _bounds,
-    symmetry: _symmetry,
-    from: _from,
-    order: _order,
-    crashing: _crashing,
-    ...rest
-  } = changes;
-  return { algorithm, faults: names, nodes, ...(Object.keys(rest).length === 0 ? {} : { changes: rest }) };
+/** The faults that can happen to an algorithm, by the names that are typed. */
+export function listFaultsOf(algorithm: string): readonly string[] {
+  const hasStore = algorithms[algorithm]!.model.store !== undefined;
+  return [...playedFaults.keys()].filter((name) => hasStore || name !== "store-crash");
 }
+
+/** The fields of a scenario that a fault sets for each algorithm and size. */
+const fittedFields = ["missedTicks", "extraTicks", "lateTicks", "crashing"] as const;
 
 /** A setting whose faults fit the algorithm, as on the command line: a pause outlasts its timers, and so on. */
 export function fitSetting(algorithm: string, names: readonly string[], nodes: number): Setting {
   const { model } = algorithms[algorithm]!;
-  const fitted = names.map((name) => scenarioOf(playedFaults.get(name)!, { model, nodes }));
-  const changes = Object.assign(
-    {},
-    ...fitted.map(({ missedTicks, crashing }) => ({
-      ...(missedTicks > 0 && { missedTicks }),
-      ...(crashing && { crashing }),
-    })),
-  );
-  return { algorithm, faults: names, nodes, ...(Object.keys(changes).length === 0 ? {} : { changes }) };
+  const changes = names.flatMap((name) => {
+    const crisis = playedFaults.get(name)!;
+    const usual = scenarioOf(crisis, { nodes });
+    const fitted = scenarioOf(crisis, { model, nodes, isOwn: algorithm === "own" });
+    return fittedFields.filter((field) => fitted[field] !== usual[field]).map((field) => [field, fitted[field]]);
+  });
+  return addChanges({ algorithm, faults: names, nodes }, Object.fromEntries(changes));
+}
+
+/** The same faults for another algorithm or size. They are fitted again, and what belongs to the old one is left out. */
+export function refitSetting(old: Setting, algorithm: string, nodes: number): Setting {
+  const possible = listFaultsOf(algorithm);
+  // Without a store, the nearest fault to its crash is that of any process.
+  const names = old.faults.map((name) => (possible.includes(name) ? name : "leader-crash"));
+  const outdated: readonly string[] = [
+    ...(names.length === 0 ? ["crashing"] : fittedFields),
+    ...(algorithm === old.algorithm ? [] : ["parameters", "bounds", "symmetry", "from", "order"]),
+  ];
+  const kept = Object.entries(old.changes ?? {}).filter(([field]) => !outdated.includes(field));
+  return addChanges(fitSetting(algorithm, names, nodes), Object.fromEntries(kept));
+}
+
+/** A setting with further changes. */
+export function addChanges(setting: Setting, more: Readonly<Record<string, unknown>>): Setting {
+  const changes = { ...setting.changes, ...more };
+  return Object.keys(changes).length === 0 ? setting : { ...setting, changes };
 }
 
 /** The faults that can be played, by the names that are typed. The number of processes is a setting of its own. */
@@ -166,6 +181,17 @@ function playable(model: Model): Model {
     .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes")
     .map(({ witness: _, ...claim }) => claim);
   return changed(model, { claims });
+}
+
+/** The claims about infinite runs: those of the crisis matrix, and those of the algorithm. */
+export function endlessClaims({ algorithm }: Pick<Setting, "algorithm">): readonly LivenessClaim[] {
+  const own = algorithms[algorithm]!.model.claims.filter((claim: Claim) => isLiveness(claim));
+  return withClaims({ claims: recoveryClaims() }, own) as readonly LivenessClaim[];
+}
+
+/** The claims that an address can name. */
+export function listClaims({ setting, simulation }: Game): readonly Claim[] {
+  return withClaims(simulation, endlessClaims(setting));
 }
 
 /** The bounds of an exploration from a state: the algorithm's own bounds, added to the current epochs. */

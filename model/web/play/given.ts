@@ -4,7 +4,7 @@ import { type Action, calmScenario, canonical, type Scenario, type Snapshot } fr
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import type { Opened } from "./address.ts";
-import { type Game, gameOf, type Setting, scenarioWith } from "./game.ts";
+import { addChanges, type Game, gameOf, listClaims, type Setting, scenarioWith } from "./game.ts";
 import { choicesAt, snapshotAt } from "./moves.ts";
 import { initialPlaces } from "./run.ts";
 
@@ -50,21 +50,30 @@ export interface GivenRun {
   readonly parameters: unknown;
   readonly initial?: Snapshot;
   readonly steps: readonly GivenStep[];
+  /** For an infinite run, the number of steps before the part that repeats. */
+  readonly repeatsFrom?: number;
+  /** The name of the claim that the run violates. */
+  readonly claim?: string;
 }
 
 /** Opens a run at its start. */
 export function openGiven(given: GivenRun): Opened {
-  return openRecorded(settingFor(given.algorithm, null, given.scenario, given.parameters), given);
+  const opened = openRecorded(settingFor(given.algorithm, null, given.scenario, given.parameters), given);
+  return { ...opened, claim: listClaims(opened.run.game).find(({ name }) => name === given.claim)?.name ?? null };
 }
 
 /** Opens recorded steps in a setting, at their start. */
-export function openRecorded(setting: Setting, { initial, steps }: Pick<GivenRun, "initial" | "steps">): Opened {
+export function openRecorded(
+  setting: Setting,
+  { initial, steps, repeatsFrom }: Pick<GivenRun, "initial" | "steps" | "repeatsFrom">,
+): Opened {
   const game = gameOf(setting);
   const start = startOf(game, { initial });
   const places = [start, ...placesAlong(game, start, steps)];
   const isWhole = places.length === steps.length + 1;
   const problem = `Step ${places.length} of ${steps.length} is not possible here, so the run ends before it.`;
-  return { run: { game, places, begun: 0, at: 0 }, claim: null, problem: isWhole ? null : problem };
+  const loopFrom = isWhole ? repeatsFrom : undefined;
+  return { run: { game, places, begun: 0, at: 0, loopFrom }, claim: null, problem: isWhole ? null : problem };
 }
 
 /** The differences between two scenarios, by default from the one without faults. Bounds are left out. */
@@ -84,9 +93,8 @@ export function settingFor(
   parameters: unknown = null,
 ): Setting {
   const setting = { algorithm, faults: crisis === null ? [] : [plainName(crisis)], nodes: scenario.nodes };
-  const changes = {
+  return addChanges(setting, {
     ...changesIn(scenario, scenarioWith(setting)),
     ...(parameters === null ? {} : { parameters }),
-  };
-  return Object.keys(changes).length === 0 ? setting : { ...setting, changes };
+  });
 }

@@ -54,6 +54,6 @@ function describeCell(cell: CellResult): OwnCell {
     mark: markSafety(leaders),
     recovery: markRecovery(after),
     address: addressOf({ ...start, places, at: places.length - 1 }),
-    explored: `${grouped(cell.exploration.states)} states were explored here. npx interregnum matrix ./FILE explores more.`,
+    explored: `${grouped(cell.exploration.states)} states were explored here. npx interregnum matrix ${algorithms[algorithm]!.file ?? algorithm} explores more.`,
   };
 }

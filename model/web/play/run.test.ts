@@ -5,8 +5,8 @@ import { registry } from "../../catalogue/registry.ts";
 import { asRun } from "../../cli/cluster/as-run.ts";
 import { journalOf, journalsOf, ordered } from "../../cli/cluster/validate.ts";
 import { mapOf } from "../../matrix/map.ts";
-import { addressOf, codesOf, open } from "./address.ts";
-import type { Setting } from "./game.ts";
+import { addressOf, codesOf, firstSetting, open } from "./address.ts";
+import { fitSetting, refitSetting, type Setting } from "./game.ts";
 import { openGiven } from "./given.ts";
 import { lookAhead, type Report } from "./lookahead.ts";
 import { leadersIn } from "./ordinary.ts";
@@ -47,7 +47,44 @@ test("An invalid address opens the start page, or the possible part of the run, 
   expect(open("bully/partition/3/0.zz!").problem).toContain("Step 1 is not possible here");
   expect(open("bully//3/0!/{").problem).toContain("cannot be opened");
   expect(open('bully//3/0!/{"crashes":-1}').problem).toContain("cannot be opened");
-  expect(open("bully/none/77").run.game.setting).toEqual({ algorithm: "bully", faults: [], nodes: 3 });
+});
+
+test.each([
+  ["bully/partion/3", "There is no fault “partion” here. Did you mean “partition”?"],
+  ["bully/partition+none/3", "There is no fault “none”"],
+  ["raft/store-crash/3", "There is no fault “store-crash”"],
+  ["bully/partition/12", "1 to 9 processes, not “12”"],
+  ["bully/partition/3/d1-2", "“d1-2” is no list of steps"],
+  ["bully/partition/3/0!d1-2@x", "is no list of steps"],
+  ["bully/partition/3/7!d1-2", "There is no initial state 7"],
+  ["bully/partition/3/0!d1-2@5", "It names step 5"],
+  ["bully/partition/3/0!d1-2~2", "It names step 2"],
+  ["bully/partition/3/0!/more", "“more” is no object of JSON"],
+  ['bully/partition/3/0!/{"loses":1}', "loses"],
+  ["raft/amnesia/3/?one-vote-per-turn", "Did you mean “one-vote-per-term”?"],
+])("The mistyped address %s is not changed silently", (address, message) => {
+  const { run, problem } = open(address);
+  expect(problem).toContain(message);
+  expect(run.game.setting).toEqual(firstSetting);
+});
+
+test("An address keeps a loop, and a claim about infinite runs", () => {
+  const address = "lelann/leader-crash/3/0!c1.x2-1~2@1?one-leads-for-good";
+  const { run, claim, problem } = open(address);
+  expect([run.loopFrom, claim, problem]).toEqual([2, "one leads for good", null]);
+  expect(addressOf(run, claim)).toBe(address);
+  expect(take(run, run.places[2]!).loopFrom).toBeUndefined();
+});
+
+test("Faults are fitted to the algorithm in a typed address, and again when it changes", () => {
+  const ofBully = open("bully/paused-process/3").run.game.setting;
+  expect(ofBully.changes).toEqual({ missedTicks: 4 });
+  expect(refitSetting(ofBully, "lease", 3).changes).toEqual({ missedTicks: 7 });
+  const ofStore = fitSetting("record-lease", ["store-crash"], 3);
+  expect(refitSetting(ofStore, "raft", 3)).toEqual({ algorithm: "raft", faults: ["leader-crash"], nodes: 3 });
+  expect(refitSetting(fitSetting("raft", ["leader-crash"], 3), "lease", 4).changes).toEqual({ crashing: [2, 3, 4] });
+  // The steps of a stored address belong to the faults that it had.
+  expect(open("lease/paused-process/3/0!").run.game.scenario.missedTicks).toBe(3);
 });
 
 test("The worker finds the recorded shortest counterexamples", { tags: "long" }, () => {

@@ -17,17 +17,15 @@ export interface Run {
   readonly begun: number;
   /** The number of steps before the current state. */
   readonly at: number;
+  /** For an infinite run, the number of steps before those that can repeat forever. */
+  readonly loopFrom?: number | undefined;
 }
 
 /** A run that was prepared for the user. */
 export interface Tour {
   readonly places: readonly Place[];
-  /** The claim that it is about. */
-  readonly claim: string;
-  /** The number of steps before those that can repeat forever. */
-  readonly loopFrom: number | null;
   /** The headline at its last step, and the explanation. */
-  readonly ending?: Headline & { readonly why: string };
+  readonly ending: Headline & { readonly why: string };
   /** The first step in which a bug makes a difference. */
   readonly marked?: number;
 }
@@ -81,7 +79,7 @@ export function beginAtStart(setting: Setting): Run {
 /** Takes steps from the current state. Later steps of the run are removed. */
 export function take(run: Run, ...steps: readonly Place[]): Run {
   const places = [...run.places.slice(0, run.at + 1), ...steps];
-  return { ...run, places, begun: Math.min(run.begun, run.at), at: run.at + steps.length };
+  return { game: run.game, places, begun: Math.min(run.begun, run.at), at: run.at + steps.length };
 }
 
 /**

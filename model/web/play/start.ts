@@ -15,6 +15,6 @@ export function decodeStart(text: string): readonly GivenProcess[] {
     const letters = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
     return frozen(new TextDecoder().decode(Uint8Array.from(letters, (letter) => letter.charCodeAt(0))));
   } catch {
-    throw new Error("its first state is damaged. Copy the whole address.");
+    throw new Error("Its first state is damaged. Copy the whole address.");
   }
 }

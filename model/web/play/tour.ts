@@ -1,5 +1,4 @@
 /** The recorded runs that the map and the museum open, and the answers with which they end. */
-import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { oneLeadsAgainAndAgain } from "../../../spec/claims/recovery.ts";
 import { canonical, type Snapshot } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
@@ -40,11 +39,11 @@ export function listShowings({ safety, recovery, recovers }: MapCell): readonly 
 /** Opens a run of the map at its start. */
 export function openCell({ address, loopFrom }: Recorded, showing: Showing): Opened {
   const { run, problem } = open(address);
-  const tour = { places: run.places, claim: atMostOneLeads().name, loopFrom, ending: endCell(run, showing) };
-  return { run: { ...run, begun: 0, at: 0 }, claim: null, problem, tour };
+  const tour = { places: run.places, ending: endCell(run, showing) };
+  return { run: { ...run, begun: 0, at: 0, loopFrom: loopFrom ?? undefined }, claim: null, problem, tour };
 }
 
-function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["ending"]> {
+function endCell({ game, places }: Run, showing: Showing): Tour["ending"] {
   const snapshot = snapshotAt(game.simulation, places.at(-1)!);
   const names = namesIn(game.simulation.trace(places[0]!));
   const usual = headlineOf(snapshot, names, true, game.algorithm.model.store);
@@ -148,9 +147,8 @@ export function openExhibit(
             : `Step ${mended.places.length} of the run with the bug cannot happen any more.`,
         why: describeDifference(buggy, mended, marked),
       };
-  const run = isBuggy ? { ...buggy, begun: 0, at: 0 } : mended;
-  const tour = { places: run.places, claim, loopFrom: isBuggy ? recorded.loopFrom : null, ending, marked };
-  return { run, claim: null, problem, tour };
+  const run = isBuggy ? { ...buggy, begun: 0, at: 0, loopFrom: recorded.loopFrom ?? undefined } : mended;
+  return { run, claim, problem, tour: { places: run.places, ending, marked } };
 }
 
 /** The same steps in another game, up to the first that is impossible. A message may have another content. */

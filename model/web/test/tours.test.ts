@@ -65,9 +65,9 @@ function isViolated({ game: { simulation }, places }: Run, claim: string, step =
 }
 
 /** The states of a loop. It must end where it began, except that all epochs may have risen. */
-function expectLoop(run: Run, from: number | null): readonly Snapshot[] {
-  expect(from).not.toBeNull();
-  const loop = listStates(run).slice(from!);
+function expectLoop(run: Run): readonly Snapshot[] {
+  expect(run.loopFrom).toBeDefined();
+  const loop = listStates(run).slice(run.loopFrom);
   const [first, last] = [loop[0]!, loop.at(-1)!].map((state) => ({ ...state, histories: {} }));
   const { epochs } = run.game.algorithm.model;
   const rises = Array.from({ length: 40 }, (_, rise) => rise);
@@ -117,8 +117,8 @@ function expectCell(cell: MapCell, showing: Showing, given: Recorded): void {
       expect(states.length - 1).toBe(pinnedRecoveries[`${cell.row}, ${cell.crisis}`]!.stepsToTwo);
     },
     refused: () => {
-      const loop = expectLoop(run, tour!.loopFrom);
-      const greatest = Math.max(...(states.slice(0, tour!.loopFrom! + 1).flatMap(listEpochs) as number[]));
+      const loop = expectLoop(run);
+      const greatest = Math.max(...(states.slice(0, run.loopFrom! + 1).flatMap(listEpochs) as number[]));
       for (const state of loop) expect(listEpochs(state).some((epoch) => epoch! < greatest)).toBe(true);
     },
     fenced: () => {
@@ -127,9 +127,9 @@ function expectCell(cell: MapCell, showing: Showing, given: Recorded): void {
     },
     nobody: () => expect([states.flatMap(leadersIn), isStuck(run)]).toEqual([[], true]),
     stuck: () => expect([leadersIn(end).length === 1, isStuck(run)]).toEqual([false, true]),
-    loops: () => expect(expectLoop(run, tour!.loopFrom).map((state) => leadersIn(state).length)).not.toContain(1),
+    loops: () => expect(expectLoop(run).map((state) => leadersIn(state).length)).not.toContain(1),
     returns: () => {
-      const counts = expectLoop(run, tour!.loopFrom).map((state) => leadersIn(state).length === 1);
+      const counts = expectLoop(run).map((state) => leadersIn(state).length === 1);
       expect(new Set(counts).size).toBe(2);
     },
     example: () => {
@@ -184,7 +184,7 @@ function expectExhibit(exhibit: Exhibit, given: Recorded): void {
   expect(tour!.marked).toBeGreaterThanOrEqual(0);
   expect(mended!.tour!.ending).toMatchObject({ mood: "calm", why: expect.stringMatching(/step \d+|at the start/) });
   expect(mended!.run.places.length).toBeGreaterThanOrEqual(tour!.marked!);
-  if (isLiveness(run.game.simulation.claims[0]!)) expectLoop(run, tour!.loopFrom);
+  if (isLiveness(run.game.simulation.claims[0]!)) expectLoop(run);
   else {
     expect(isViolated(run, exhibit.claim)).toBe(true);
     expect(mended!.run.places.filter((_, step) => isViolated(mended!.run, exhibit.claim, step))).toEqual([]);

@@ -51,25 +51,39 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
   const ownProblem = useOwnFile(thrown);
   /** Opens another run. The browser's Back returns to the one before. */
   const openRun = (opened: Opened): void => {
-    address.current = addressOf({ ...opened.run, at: opened.run.places.length - 1 });
+    address.current = addressOf({ ...opened.run, at: opened.run.places.length - 1 }, opened.claim);
     history.pushState(null, "", `#${address.current}`);
     setShown({ view: { name: "play", ...opened }, visit: ++visits });
   };
   /** Moves within a run. A run of the map or the museum keeps its short address until the user leaves it. */
-  const changeRun = (run: Run): void => {
+  const changeRun = (run: Run, claim: string | null): void => {
     if (view?.name !== "play") return;
-    if (view.about === undefined || run.places !== view.tour?.places) {
-      address.current = addressOf(run);
+    const { tour, about } = view;
+    const isOnTour = tour !== undefined && run.places === tour.places;
+    if (!isOnTour) {
+      address.current = addressOf(run, claim);
       history.replaceState(null, "", `#${address.current}`);
     }
-    setShown({ view: { ...view, run, claim: null, problem: null }, visit });
+    // What the map says about its run is not true of another one.
+    const kept = {
+      ...(isOnTour && { tour }),
+      ...(about !== undefined && (isOnTour || about.view !== "map") && { about }),
+    };
+    setShown({ view: { name: "play", run, claim, problem: null, ...kept }, visit });
   };
   const links = useLinks(view);
   const current = view?.name === "play" && view.about !== undefined ? view.about.view : view?.name;
   const problem = view !== null && "problem" in view ? view.problem : null;
   if (view === null) return null;
   if (view.name === "front") return <Front />;
-  if (view.name === "embedded") return <Embedded key={visit} algorithm={view.algorithm} nodes={view.nodes} />;
+  if (view.name === "embedded")
+    return problem === null ? (
+      <Embedded key={visit} algorithm={view.algorithm} nodes={view.nodes} />
+    ) : (
+      <p class="problem" role="alert">
+        {problem}
+      </p>
+    );
   return (
     <>
       <style>{style}</style>

@@ -55,9 +55,9 @@ function Answer({ rules, moment, fault, onShow }: Omit<AskProps, "onAsk"> & { re
   const { game } = run;
   const [maxStates, setMaxStates] = useState(firstLimit);
   const report = useLookahead(run, false, maxStates);
-  const show = ({ codes, repeatsFrom }: Way, claim = oneLeads): void => {
+  const show = ({ codes, repeatsFrom }: Way, claim: string): void => {
     const places = placesOf(game, [...codesOf(run), ...codes]);
-    onShow({ run: { ...run, places }, claim: null, problem: null, tour: { places, claim, loopFrom: repeatsFrom } });
+    onShow({ run: { ...run, places, loopFrom: repeatsFrom ?? undefined }, claim, problem: null });
   };
   const leftOut = algorithms[rules.algorithm]!.model.claims.filter(
     (claim) => claim.kind !== "sometimes" && needsThePast(claim),

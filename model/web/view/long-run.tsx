@@ -6,8 +6,8 @@ import { canonical } from "../../checker/index.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import { capitalize, counted, listed } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
-import { endlessClaims, isAboutWhatFollows } from "../play/endless.ts";
-import type { Game } from "../play/game.ts";
+import { isAboutWhatFollows } from "../play/endless.ts";
+import { endlessClaims, type Game } from "../play/game.ts";
 import type { EndlessFinding, Report } from "../play/lookahead.ts";
 import type { Run } from "../play/run.ts";
 import { commandFor } from "./command.ts";
@@ -19,7 +19,7 @@ interface LongRunProps {
   readonly run: Run;
   readonly isPaused: boolean;
   /** Plays a run whose last part can repeat. */
-  readonly onShow: (way: Way) => void;
+  readonly onShow: (way: Way, claim: string) => void;
   readonly isOpenAtFirst?: boolean;
 }
 
@@ -50,7 +50,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
                 <strong>{capitalize(nameClaim(claim))}</strong>
                 <span class="faint">{`: ${text}`}</span>
                 {way !== undefined && way.codes.length > 0 && (
-                  <button type="button" class="small" onClick={() => onShow(way)}>
+                  <button type="button" class="small" onClick={() => onShow(way, claim.name)}>
                     Show me
                   </button>
                 )}

@@ -102,7 +102,7 @@ export function ExhibitCard({ exhibit, isBuggy, isExplained }: ExhibitCardProps)
           <a href={`#museum/${name}`} aria-current={isBuggy ? "page" : undefined}>
             With the bug
           </a>
-          <a href={`#museum/${name}/mended`} aria-current={isBuggy ? undefined : "page"}>
+          <a href={`#museum/${name}/fixed`} aria-current={isBuggy ? undefined : "page"}>
             Fixed
           </a>
         </div>

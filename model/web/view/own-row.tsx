@@ -1,7 +1,7 @@
 /** The row of the map for the user's own protocol. Nothing is recorded for it, so the checker fills it cell by cell. */
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { algorithms, faults } from "../play/game.ts";
+import { algorithms, faults, listFaultsOf } from "../play/game.ts";
 import { beginAtStart } from "../play/run.ts";
 import { useLookahead } from "./use-lookahead.ts";
 import { Answer, Word } from "./word.tsx";
@@ -11,7 +11,7 @@ const mostStates = 50_000;
 
 export function OwnRow({ chosen }: { readonly chosen: string }): JSX.Element {
   const { title, model } = algorithms["own"]!;
-  const names = [...faults.keys()].filter((name) => name !== "store-crash" || model.store !== undefined);
+  const names = [...faults.keys()].filter((name) => listFaultsOf("own").includes(name));
   const start = useMemo(() => beginAtStart({ algorithm: "own", faults: [], nodes: 3 }), [model]);
   const { cells = [], problem } = useLookahead(start, false, mostStates, "row") ?? {};
   return (

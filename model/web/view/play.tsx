@@ -2,8 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { isLiveness } from "../../../spec/claim.ts";
-import type { Place } from "../../checker/simulate/simulation.ts";
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { choosingBy } from "../../checker/util/random.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { nameClaim } from "../../output/text/claims.ts";
@@ -11,7 +10,7 @@ import { namesIn } from "../../output/text/names.ts";
 import { grouped } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
 import type { Way } from "../play/along.ts";
-import { type Setting, withAlgorithm } from "../play/game.ts";
+import { listClaims, refitSetting, type Setting } from "../play/game.ts";
 import { type Move, snapshotAt } from "../play/moves.ts";
 import { ordinaryMove } from "../play/ordinary.ts";
 import { describeTiming } from "../play/premises.ts";
@@ -50,8 +49,8 @@ import type { About } from "./views.ts";
 
 interface PlayProps extends Opened {
   readonly about?: About;
-  /** Called when the user moves within the run, or takes a step. */
-  readonly onRun: (run: Run) => void;
+  /** Called when the user moves within the run, or takes a step. `claim` is the one that the screen is about. */
+  readonly onRun: (run: Run, claim: string | null) => void;
   /** Called for another run. */
   readonly onOpen: (opened: Opened) => void;
   /** Called with the reason if something cannot be played. */
@@ -67,21 +66,26 @@ function prefersStillness(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }
 
-export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: PlayProps): JSX.Element {
-  const { game, at, places, begun } = run;
+export function Play({
+  run,
+  claim,
+  isSought: isSoughtAtFirst,
+  tour,
+  about,
+  onRun,
+  onOpen,
+  onProblem,
+}: PlayProps): JSX.Element {
+  const { game, at, places, begun, loopFrom } = run;
   // A run that is opened at its start is an example, and plays by itself.
   const [isRunning, setIsRunning] = useState(at === 0 && places.length > 1);
   const isLast = at === places.length - 1;
   const isPlaying = isRunning && !isLast;
   /** The claim for which a counterexample is sought, since the address has no steps. */
-  const [wanted, setWanted] = useState(places.length === 1 ? claim : null);
+  const [wanted, setWanted] = useState(isSoughtAtFirst ? claim : null);
   const paceMs = useRef(stepMsFor(places.length - at));
   const [hint, setHint] = useState<string | null>(null);
   const [maxStates, setMaxStates] = useState(exhibitOf(game.setting.algorithm) === null ? firstLimit : exhibitLimit);
-  /** The steps that can repeat forever, if the user asked for them. */
-  const [loop, setLoop] = useState<{ readonly from: number; readonly to: number } | null>(
-    tour?.loopFrom == null ? null : { from: tour.loopFrom, to: tour.places.length - 1 },
-  );
   const [tab, setTab] = useState(0);
   const snapshot = useMemo(() => snapshotIn(run), [placeOf(run)]);
   const choices = choicesIn(run);
@@ -98,35 +102,37 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
   );
   // With reduced motion, a run that would play by itself is shown at its end.
   useEffect(() => {
-    if (isPlaying && prefersStillness()) onRun({ ...run, at: places.length - 1 });
+    if (isPlaying && prefersStillness()) onRun({ ...run, at: places.length - 1 }, claim);
   }, []);
 
   useEffect(() => {
     if (!isPlaying) return;
-    const next = setTimeout(() => onRun({ ...run, at: at + 1 }), paceMs.current);
+    const next = setTimeout(() => onRun({ ...run, at: at + 1 }, claim), paceMs.current);
     return () => clearTimeout(next);
   }, [isPlaying, run]);
 
+  const asked = listClaims(game).find(({ name }) => name === claim);
+  /** The claim of a run that goes on differently. One about infinite runs belongs to its loop. */
+  const lasting = asked === undefined || isLiveness(asked) ? null : claim;
   const change = (next: Run): void => {
-    if (next.places !== places) setLoop(null);
     setIsRunning(false);
     setHint(null);
-    onRun(next);
+    onRun(next, next.places === places ? claim : lasting);
   };
   const takeMove = ({ to }: Pick<Move, "to">): void => change(take(run, to));
   const go = (to: number): void => change({ ...run, at: Math.max(0, Math.min(places.length - 1, to)) });
   /** Plays steps one by one, so that the user can follow them. With reduced motion, goes to the last one at once. */
-  const walk = (steps: readonly Place[], from: Run = run): void => {
-    if (steps.length === 0) return;
+  const walk = (to: Run, from: number, shown: string | null): void => {
+    if (to.at === from) return;
     setHint(null);
     const isAtOnce = prefersStillness();
-    paceMs.current = stepMsFor(steps.length);
-    onRun({ ...take(from, ...steps), at: isAtOnce ? from.at + steps.length : from.at + 1 });
+    paceMs.current = stepMsFor(to.at - from);
+    onRun(isAtOnce ? to : { ...to, at: from + 1 }, shown);
     setIsRunning(!isAtOnce);
   };
   const letItRun = (): void => {
     if (isPlaying) setIsRunning(false);
-    else if (isLast) walk(ordinaryFrom(run));
+    else if (isLast) walk(take(run, ...ordinaryFrom(run)), at, lasting);
     else setIsRunning(true);
   };
   const ordinary = isLast ? ordinaryMove(choices, placeOf(run), choosingBy(at)) : null;
@@ -134,16 +140,17 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
     if (!isLast) go(at + 1);
     else if (ordinary !== null) takeMove(ordinary);
   };
-  const show = ({ codes, repeatsFrom }: Way): void => {
+  const show = ({ codes, repeatsFrom }: Way, violated: string): void => {
     const here = codesOf({ game, places: places.slice(0, at + 1) });
-    walk(placesOf(game, [...here, ...codes]).slice(at + 1));
-    setLoop(repeatsFrom === null ? null : { from: at + repeatsFrom, to: at + codes.length });
+    const to = take(run, ...placesOf(game, [...here, ...codes]).slice(at + 1));
+    if (repeatsFrom === null) walk(to, at, isEndless(violated) ? null : violated);
+    else walk({ ...to, loopFrom: at + repeatsFrom }, at, violated);
   };
+  const isEndless = (name: string): boolean => !game.simulation.claims.some((one) => one.name === name);
   /** Does the same for steps that start with the number of an initial state. */
   const showFromStart = ({ codes, repeatsFrom }: Way): void => {
-    const [start, ...steps] = placesOf(game, codes);
-    walk(steps, { ...run, places: [start!], at: 0 });
-    setLoop(repeatsFrom === null ? null : { from: repeatsFrom, to: steps.length });
+    const found = placesOf(game, codes);
+    walk({ game, places: found, begun: 0, at: found.length - 1, loopFrom: repeatsFrom ?? undefined }, 0, claim);
   };
   const set = (setting: Setting): void => {
     try {
@@ -181,29 +188,27 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
   const last = at === 0 ? null : briefly(placeOf(run).from!.taken.action, names);
   const { algorithm } = game.setting;
   const shown = exhibitOf(algorithm);
-  // If the user came to see the violation of a claim, the page keeps showing this claim while the algorithm has it.
-  const [asked] = useState(tour?.claim ?? claim);
-  const isAsked = game.simulation.claims.some(({ name }) => name === asked);
-  const focus = shown?.exhibit.claim ?? (isAsked ? asked! : oneLeads);
+  const focus = shown?.exhibit.claim ?? lasting ?? oneLeads;
   const isOnTour = places === tour?.places;
   const isFree = !isPlaying && !isOnTour && shown === null && focus === oneLeads;
   const violated = game.simulation.violatedAt(placeOf(run));
   const number = game.simulation.claims.findIndex(({ name }) => name === focus);
   const focused = game.simulation.claims[number]!;
-  const isInLoop = loop !== null && at >= loop.from;
-  const isBroken = (violated & (1 << number)) !== 0 || (isInLoop && isLiveness(focused));
+  const isInLoop = loopFrom !== undefined && at >= loopFrom;
+  const inLoop = isInLoop && asked !== undefined && isLiveness(asked) ? asked : undefined;
+  const isNow = (violated & (1 << number)) !== 0 && (focus !== oneLeads || shown !== null);
+  const broken = inLoop ?? (isNow ? focused : undefined);
   const ending = isOnTour && isLast ? tour.ending : undefined;
-  const broken: Headline = {
-    mood: "two",
-    title: `It has happened: this violates “${nameClaim(focused)}”.`,
-    text: `The claim: ${focused.words}`,
-  };
   const usual = headlineOf(snapshot, names, choices.length > 0, game.algorithm.model.store);
-  const headline = ending ?? (isBroken && (focus !== oneLeads || shown !== null) ? broken : usual);
+  const headline = ending ?? (broken === undefined ? usual : announceViolation(broken));
   const isProved = report?.end === "all" && !report.found.some((found) => found.claim === focus);
-  const advice = isInLoop ? describeLoop(loop) : isFree ? suggestionFor(snapshot, choices, names) : null;
+  const advice = isInLoop
+    ? describeLoop(loopFrom, places.length - 1)
+    : isFree
+      ? suggestionFor(snapshot, choices, names)
+      : null;
   const badges = {
-    ...(loop === null ? {} : { [loop.from + 1]: "repeats from here" }),
+    ...(loopFrom === undefined ? {} : { [loopFrom + 1]: "repeats from here" }),
     ...(isOnTour && tour.marked !== undefined
       ? { [tour.marked]: shown?.isBuggy ? "the bug acts here" : "differs here" }
       : {}),
@@ -252,7 +257,9 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
               isProved={isProved && at > begun}
               isBounded={Object.keys(report?.bounds ?? {}).length > 0}
               onRaft={
-                isOnTour || game.algorithm.family === "raft" ? null : () => set(withAlgorithm(game.setting, "raft"))
+                isOnTour || game.algorithm.family === "raft"
+                  ? null
+                  : () => set(refitSetting(game.setting, "raft", game.setting.nodes))
               }
             />
           )}
@@ -290,7 +297,15 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
   );
 }
 
-function describeLoop({ from, to }: { readonly from: number; readonly to: number }): string {
+function announceViolation(claim: Claim): Headline {
+  return {
+    mood: "two",
+    title: `It has happened: this violates “${nameClaim(claim)}”.`,
+    text: `The claim: ${claim.words}`,
+  };
+}
+
+function describeLoop(from: number, to: number): string {
   if (from === to) return "It can stay like this forever: nothing more has to happen.";
   return `This can go on forever: the steps from ${from + 1} to ${to} repeat.`;
 }

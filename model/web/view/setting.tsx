@@ -1,7 +1,15 @@
 /** The sentence that describes the game. Its words are the controls. */
 import type { JSX } from "preact";
 import type { Family } from "../../catalogue/registry.ts";
-import { algorithms, fitSetting, type Game, playedFaults, type Setting, withAlgorithm } from "../play/game.ts";
+import {
+  algorithms,
+  fitSetting,
+  type Game,
+  listFaultsOf,
+  playedFaults,
+  refitSetting,
+  type Setting,
+} from "../play/game.ts";
 import { describeFaults, nameFaults } from "../play/premises.ts";
 import { ruleOf } from "../play/reasons.ts";
 import { shortTitleOf } from "../play/words.ts";
@@ -73,11 +81,11 @@ export function FaultOptions({
   readonly algorithm: string;
   readonly without?: string;
 }): JSX.Element {
-  const hasStore = algorithms[algorithm]!.model.store !== undefined;
+  const possible = listFaultsOf(algorithm);
   return (
     <>
       {[...playedFaults]
-        .filter(([name]) => name !== without && (hasStore || name !== "store-crash"))
+        .filter(([name]) => name !== without && possible.includes(name))
         .map(([name, crisis]) => (
           <option key={name} value={name}>
             {name === "calm" ? "none" : crisis.name}
@@ -104,14 +112,10 @@ export function SettingSentence({ game, onChange }: SettingProps): JSX.Element {
   }
   return (
     <p class="setting">
-      <SizeSelect
-        nodes={nodes}
-        onChange={(size) =>
-          onChange("crashing" in changes ? fitSetting(algorithm, names, size) : { ...setting, nodes: size })
-        }
-      />{" "}
-      processes elect a leader with{" "}
-      <AlgorithmSelect algorithm={algorithm} onChange={(name) => onChange(withAlgorithm(setting, name))} />. Faults:{" "}
+      <SizeSelect nodes={nodes} onChange={(size) => onChange(refitSetting(setting, algorithm, size))} /> processes elect
+      a leader with{" "}
+      <AlgorithmSelect algorithm={algorithm} onChange={(name) => onChange(refitSetting(setting, name, nodes))} />.
+      Faults:{" "}
       <select
         aria-label="What may go wrong"
         value={chosen}
@@ -127,7 +131,7 @@ export function SettingSentence({ game, onChange }: SettingProps): JSX.Element {
       >
         <FaultOptions algorithm={algorithm} />
         <option value={several}>crash, lost message and partition</option>
-        {!playedFaults.has(chosen) && chosen !== several && (
+        {!listFaultsOf(algorithm).includes(chosen) && chosen !== several && (
           <option value={chosen}>{nameFaults(scenario).join(", ") || "none"}</option>
         )}
       </select>

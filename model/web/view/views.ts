@@ -1,6 +1,6 @@
 /** Which view an address opens. */
 import type { MapCell, MapOfCrises } from "../../matrix/map.ts";
-import { type Opened, open } from "../play/address.ts";
+import { describeUnknown, type Opened, open } from "../play/address.ts";
 import { algorithms } from "../play/game.ts";
 import { type GivenRun, openGiven } from "../play/given.ts";
 import { listShowings, openCell, openExhibit, type Recorded, type Showing } from "../play/tour.ts";
@@ -38,29 +38,49 @@ const mostNodes = 9;
 
 /** The view of an address. For a wrong address it is the nearest view, with a message. */
 export function findView(address: string): View {
-  const [first, name = "", second = "", third] = address.split("/");
-  if (address === "map" || address === "museum" || address === "help" || address === "front")
-    return { name: address, problem: null };
+  const [first = "", ...parts] = address.split("/");
+  const view = findNearest(first, parts, address);
+  const rest = parts.slice(mostParts.get(first) ?? parts.length).join("/");
+  if (rest === "" || view.problem !== null) return view;
+  return { ...view, problem: `The end of this address, “${rest}”, means nothing here.` };
+}
+
+/** How many parts can follow the name of a view. */
+const mostParts: ReadonlyMap<string, number> = new Map(
+  Object.entries({ "": 2, watch: 2, embedded: 2, map: 3, museum: 2, help: 0, front: 0 }),
+);
+
+function findNearest(first: string, [name = "", second = "", third = ""]: readonly string[], address: string): View {
+  if (first === "help" || first === "front") return { name: first, problem: null };
+  if ((first === "map" || first === "museum") && name === "") return { name: first, problem: null };
   if (first === "" || first === "watch") return findWatch(name, second);
   if (first === "embedded") return { ...findWatch(name, second), name: "embedded" };
-  if (first === "map") {
-    const cell =
-      Object.hasOwn(crisisMap, name) && Object.hasOwn(crisisMap[name]!, second) ? crisisMap[name]![second]! : null;
-    const showing = cell && listShowings(cell).find((one) => one === (third ?? one));
-    const path = `map/${name}/${second}`;
-    const recorded = interregnumTours[`${path}/${showing}`];
-    if (!cell || !showing || recorded === undefined)
-      return { name: "map", problem: `The map has no run “${address}”.` };
-    return { name: "play", ...openCell(recorded, showing), about: { view: "map", cell, path, showing } };
-  }
-  if (first === "museum") {
-    const exhibit = exhibitsNow()?.find((one) => one.name === name);
-    if (exhibit === undefined) return { name: "museum", problem: `The museum has no exhibit “${name}”.` };
-    const opened = openExhibit(exhibit, exhibit.recorded, second !== "mended");
-    return { name: "play", ...opened, about: { view: "museum" } };
-  }
+  if (first === "map") return findCell(name, second, third);
+  if (first === "museum") return findExhibit(name, second);
   const given = address === "trace" ? (self as { interregnumTrace?: GivenRun }).interregnumTrace : undefined;
   return { name: "play", ...(given === undefined ? open(address) : openGiven(given)) };
+}
+
+function findCell(algorithm: string, fault: string, wanted: string): View {
+  const row = Object.hasOwn(crisisMap, algorithm) ? crisisMap[algorithm]! : {};
+  const cell = Object.hasOwn(row, fault) ? row[fault]! : null;
+  const showing = cell && listShowings(cell).find((one) => wanted === "" || one === wanted);
+  const path = `map/${algorithm}/${fault}`;
+  const recorded = interregnumTours[`${path}/${showing}`];
+  if (!cell || !showing || recorded === undefined) {
+    return { name: "map", problem: `The map has no run “${path}${wanted && `/${wanted}`}”.` };
+  }
+  return { name: "play", ...openCell(recorded, showing), about: { view: "map", cell, path, showing } };
+}
+
+function findExhibit(name: string, version: string): View {
+  const exhibit = exhibitsNow()?.find((one) => one.name === name);
+  if (exhibit === undefined) return { name: "museum", problem: `The museum has no exhibit “${name}”.` };
+  // Stored links have `mended`.
+  if (!["", "fixed", "mended"].includes(version)) {
+    return { name: "museum", problem: describeUnknown("version", version, ["fixed"]) };
+  }
+  return { name: "play", ...openExhibit(exhibit, exhibit.recorded, version === ""), about: { view: "museum" } };
 }
 
 function findWatch(name: string, size: string): ClusterView {

@@ -286,7 +286,7 @@ describe("The question to the checker", () => {
       "Every order of events from this moment on. Process 1 stays stopped. Process 2 goes on at once. The link 2–3 stays cut. Messages arrive before the next tick. One message may get lost.",
     );
     expect(snapshotIn(open(addressOf(run)).run)).toEqual(snapshotIn(run));
-    expect(open(addressOf(run).replace(/"from":"..../, '"from":"')).problem).toContain("its first state is damaged");
+    expect(open(addressOf(run).replace(/"from":"..../, '"from":"')).problem).toContain("Its first state is damaged");
   });
 
   test.each(Object.keys(registry))(
