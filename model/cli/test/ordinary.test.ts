@@ -67,7 +67,9 @@ describe("an ordinary protocol", { tags: "long" }, () => {
   test("has the same states in the script for the page", async () => {
     const loaded = await loadModel(file, directory);
     let stopping: Promise<() => void> | undefined;
-    const result = await new Promise<OwnScript>((resolve) => (stopping = bundled(loaded, "roll", resolve)));
+    const result = await new Promise<OwnScript>(
+      (resolve) => (stopping = bundled(loaded, { title: "roll", file: "roll" }, resolve)),
+    );
     (await stopping)?.();
     const { own } = new Function(`${"script" in result ? result.script : ""}; return interregnumOwn();`)();
     expect(explore(own.model, calmScenario, { toTheEnd: true }).states).toBe(states);
