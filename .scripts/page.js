@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
+import { pinned, pinnedRecoveries, pinnedRequests } from "../dist/model/catalogue/pins.js";
 import { mapOf } from "../dist/model/matrix/map.js";
 import { difference, playedExhibits, sourcesOf } from "../dist/model/museum/index.js";
 import { collectLicences } from "./licences.js";
@@ -60,7 +60,7 @@ const page = {
   metafile: true,
   plugins: [withoutProofs],
   define: {
-    interregnumMap: JSON.stringify(mapOf(pinned, pinnedRecoveries)),
+    interregnumMap: JSON.stringify(mapOf(pinned, pinnedRecoveries, pinnedRequests)),
     interregnumTours: JSON.stringify(toursOfMap),
   },
   banner: { js: licences },

@@ -109,7 +109,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await says(await opened(new URL(page.url()).hash), "Two lead at once: 2 and 3.");
     await page.goBack();
     await press(page, "Repair the link between 2 and 3");
-    await says(page, "No. Whatever happens next, it cannot.");
+    await says(page, "Not from here on, whatever happens next.");
     await page.keyboard.press("3");
     await says(page, "Process 3 stays stopped.");
   });
@@ -200,7 +200,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     expect(await page.getByLabel("Algorithm").inputValue()).toBe("bully");
   });
 
-  test("Two processes can be made to lead at once in Bully, but not in Raft", { tags: "gate" }, async () => {
+  test("The same steps make two lead at once in Bully, but not in Raft", { tags: "gate" }, async () => {
     const page = await opened("#bully");
     await press(page, "Process 3 leads");
     await page.getByRole("dialog").getByRole("button", { name: "Process 3 crashes" }).click();
@@ -221,7 +221,8 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await press(page, /^Process 1 crashes/);
     await press(page, "Let it run");
     await press(page, /^Process 1 restarts/);
-    await says(page, /^No\. Whatever happens next, it cannot\./);
+    await says(page, "Not from here on, whatever happens next.");
+    await says(page, /^From the start: yes/);
     await says(page, "so no election has two winners");
   });
 

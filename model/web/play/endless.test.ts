@@ -1,26 +1,25 @@
 import { expect, test } from "vitest";
 import { addressOf, codesOf, open, placesOf } from "./address.ts";
-import { lookAtRuns } from "./endless.ts";
-import type { EndlessFinding } from "./lookahead.ts";
+import { lookAhead } from "./lookahead.ts";
+import type { Finding } from "./question.ts";
 import { begin, beginAtStart, choicesIn, ordinaryFrom, type Run, take } from "./run.ts";
 
-function findingsFrom(run: Run): readonly EndlessFinding[] {
+function findingsFrom(run: Run): readonly Finding[] {
   const question = {
-    id: 1,
     setting: run.game.setting,
     codes: codesOf(run),
     maxStates: 100_000,
     about: "runs",
   } as const;
-  return [...lookAtRuns(question)].at(-1)!.endless!;
+  return [...lookAhead(question)].at(-1)!.findings;
 }
 
-const verdicts = (findings: readonly EndlessFinding[]): readonly string[] => findings.map(({ verdict }) => verdict);
+const verdicts = (findings: readonly Finding[]): readonly string[] => findings.map(({ verdict }) => verdict);
 
 test("A run that ends after a crash is an infinite run without a leader", () => {
   const findings = findingsFrom(begin({ algorithm: "lelann", faults: ["leader-crash"], nodes: 3 }));
   expect(verdicts(findings)).toEqual(["violated", "violated", "violated"]);
-  expect(findings[0]!.run).toMatchObject({ codes: [expect.stringMatching(/^c/)], repeatsFrom: 1 });
+  expect(findings[0]!.way).toMatchObject({ codes: [expect.stringMatching(/^c/)], repeatsFrom: 1 });
   expect(verdicts(findingsFrom(begin({ algorithm: "bully", faults: ["leader-crash"], nodes: 3 })))).toEqual([
     "holds",
     "holds",
@@ -32,15 +31,15 @@ test("With missing links, elections of Paxos repeat with later epochs, also from
   tags: ["long", "gate"],
 }, () => {
   const first = begin({ algorithm: "paxos", faults: ["missing-link"], nodes: 3 });
-  const [{ run } = {}] = findingsFrom(first);
-  const { codes, repeatsFrom } = run!;
+  const [{ way } = {}] = findingsFrom(first);
+  const { codes, repeatsFrom } = way!;
   expect(repeatsFrom).toBeLessThan(codes.length);
   // In the middle of the loop, the run can still continue forever, although all epochs are later.
   const places = placesOf(first.game, [...codesOf(first), ...codes]).slice(first.places.length);
   expect(places).toHaveLength(codes.length);
   const later = findingsFrom(take(first, ...places));
   expect(verdicts(later)).toEqual(["violated", "holds", "holds"]);
-  expect(later[0]!.run!.repeatsFrom).toBe(0);
+  expect(later[0]!.way!.repeatsFrom).toBe(0);
 });
 
 test("An algorithm's own claims about infinite runs are decided as well", () => {

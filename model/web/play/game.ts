@@ -11,7 +11,7 @@ import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
-import type { Scenario, Snapshot } from "../../checker/index.ts";
+import { canonical, type Scenario, type Snapshot } from "../../checker/index.ts";
 import { Simulation } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import { decodeStart } from "./start.ts";
@@ -45,6 +45,8 @@ export interface Game {
   readonly setting: Setting;
   readonly algorithm: PlayedAlgorithm;
   readonly scenario: Scenario;
+  /** The model with the claims that are evaluated. */
+  readonly model: Model;
   readonly simulation: Simulation;
 }
 
@@ -97,6 +99,11 @@ export function refitSetting(old: Setting, algorithm: string, nodes: number): Se
   return addChanges(fitSetting(algorithm, names, nodes), Object.fromEntries(kept));
 }
 
+/** Whether two settings are equal. Empty `changes` are the same as missing ones. */
+export function isSameSetting(one: Setting, other: Setting): boolean {
+  return canonical({ changes: {}, ...one }) === canonical({ changes: {}, ...other });
+}
+
 /** A setting with further changes. */
 export function addChanges(setting: Setting, more: Readonly<Record<string, unknown>>): Setting {
   const changes = { ...setting.changes, ...more };
@@ -114,13 +121,12 @@ export const faults: ReadonlyMap<string, Crisis> = new Map(allCrises.map((crisis
 /**
  * Prepares a setting.
  *
- * @param bounds - the bounds of explorations; none by default
  * @param claims - the claims to evaluate instead of the default ones
  * @throws InputError if the algorithm cannot be played with this setting
  */
-export function gameOf(setting: Setting, bounds: Scenario["bounds"] = {}, claims?: readonly Claim[]): Game {
+export function gameOf(setting: Setting, claims?: readonly Claim[]): Game {
   const algorithm = algorithms[setting.algorithm]!;
-  const scenario = { ...scenarioWith(setting), bounds };
+  const scenario = { ...scenarioWith(setting), bounds: {} };
   const { parameters, from, order } = setting.changes ?? {};
   const usual = algorithm.isExhibit === true ? algorithm.model : playable(algorithm.model);
   const checked = (claims ?? usual.claims).filter((claim) => from === undefined || !needsThePast(claim));
@@ -129,7 +135,7 @@ export function gameOf(setting: Setting, bounds: Scenario["bounds"] = {}, claims
     ...(parameters === undefined ? {} : { parameters }),
     ...(from === undefined ? {} : { start: decodeStart(String(from)) }),
   };
-  return { setting, algorithm, scenario, simulation: new Simulation(model, scenario, options) };
+  return { setting, algorithm, scenario, model, simulation: new Simulation(model, scenario, options) };
 }
 
 /** The model of a ring with its processes in this order, if one is given. */
@@ -187,6 +193,11 @@ function playable(model: Model): Model {
 export function endlessClaims({ algorithm }: Pick<Setting, "algorithm">): readonly LivenessClaim[] {
   const own = algorithms[algorithm]!.model.claims.filter((claim: Claim) => isLiveness(claim));
   return withClaims({ claims: recoveryClaims() }, own) as readonly LivenessClaim[];
+}
+
+/** Whether a claim about infinite runs can be decided from any state. `eventually` also depends on the steps before. */
+export function isAboutWhatFollows({ kind }: Pick<Claim, "kind">): boolean {
+  return kind === "eventuallyAlways" || kind === "alwaysEventually" || kind === "recoverable";
 }
 
 /** The claims that an address can name. */

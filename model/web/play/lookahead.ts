@@ -1,114 +1,114 @@
-/** Explores the states that can follow the current one. It runs in a worker of the page, and reports its progress. */
-
-import { isFinished } from "../../checker/decide/index.ts";
-import type { Scenario, VerdictName } from "../../checker/index.ts";
-import type { Mark } from "../../matrix/marks.ts";
-import { placesOf } from "./address.ts";
-import { type Way, wayAlong } from "./along.ts";
-import { boundsFrom, gameOf, type Setting } from "./game.ts";
-
-/** A question about what can follow the end of a run. */
-export interface Question {
-  readonly id: number;
-  readonly setting: Setting;
-  /** The steps of the run, from `codesOf`. */
-  readonly codes: readonly string[];
-  readonly maxStates: number;
-  readonly about: Topic;
-  /** The only claim to check; all claims by default. */
-  readonly claim?: string | null;
-}
-
 /**
- * The subject of a question:
+ * Puts a question of the page to the pipeline, as `matrix` does for a cell. It runs in a worker.
  *
- * - `steps`: the states and steps that can follow
- * - `beginning`: the same from every initial state. The traces start with the number of their initial state
- * - `runs`: infinite runs
- * - `row`: the cells of the map
+ * A question from the start is that of the command: it also tries requests, and longer faults. A question from a state
+ * is only about the steps that the player can still take. So the second can hold where the first is violated.
  */
-export type Topic = "steps" | "beginning" | "runs" | "row";
 
-/** A claim that can be violated, and a shortest trace to the violation. */
-export interface WithinReach extends Way {
-  readonly claim: string;
-}
-
-/** The result for a claim about infinite runs. */
-export interface EndlessFinding {
-  readonly claim: string;
-  readonly verdict: VerdictName;
-  /** Whether it holds with probability 1, but not in every fair run. */
-  readonly isAlmostSure: boolean;
-  /** The run that violates it. */
-  readonly run?: Way;
-}
-
-/** A cell for a user's protocol. */
-export interface OwnCell {
-  /** The name of its crisis, as it is typed. */
-  readonly fault: string;
-  readonly mark: Mark;
-  readonly recovery: Mark;
-  /** The run that shows the worse line; the beginning if both are good. */
-  readonly address: string;
-  readonly explored: string;
-}
-
-/** The results so far. */
-export interface Report {
-  readonly id: number;
-  readonly states: number;
-  /** All states at most this many steps ahead were explored. */
-  readonly depth: number;
-  readonly found: readonly WithinReach[];
-  /** `all`: all states that can follow were explored, up to the bounds. */
-  readonly end: "all" | "limit" | null;
-  /** The bounds that cut states off. */
-  readonly bounds: Readonly<Record<string, number>>;
-  /** The results for infinite runs, if the question was about them. */
-  readonly endless?: readonly EndlessFinding[];
-  /** The cells that are done, if the question was about the row. */
-  readonly cells?: readonly OwnCell[];
-  /** The reason for a failure, if there was one. */
-  readonly problem?: string;
-}
+import type { Claim } from "../../../spec/claim.ts";
+import { findOpenFault } from "../../catalogue/crises.ts";
+import type { Entry } from "../../catalogue/entry.ts";
+import { leadersClaims } from "../../catalogue/leaders.ts";
+import { asWidest } from "../../checker/decide/index.ts";
+import type { ClaimResult, DecideOptions, Scenario, Verdict } from "../../checker/index.ts";
+import { decideClaims } from "../../matrix/any-entry.ts";
+import { counted, listed } from "../../output/text/words.ts";
+import { addressOf, placesOf } from "./address.ts";
+import { wayAlong } from "./along.ts";
+import { addChanges, boundsFrom, endlessClaims, type Game, gameOf, isAboutWhatFollows } from "./game.ts";
+import { changesIn } from "./given.ts";
+import type { Finding, Question, Report } from "./question.ts";
 
 /** Answers a question, and yields the results so far from time to time. */
-export function* lookAhead({ id, setting, codes, maxStates, about, claim: asked }: Question): Generator<Report> {
-  const game = gameOf(setting);
-  const here = placesOf(game, codes).at(-1)!;
-  const own = setting.changes?.["bounds"] as Scenario["bounds"] | undefined;
-  const bounds = own ?? boundsFrom(game.algorithm, game.simulation.snapshot(here));
-  const claims = game.simulation.claims.filter(({ name }) => (asked ?? name) === name);
-  const bounded = gameOf(setting, bounds, claims);
-  const from = about === "beginning" ? null : codes;
-  // Symmetry can only be used from an initial state. Later, the processes differ from each other.
-  const symmetry = setting.changes?.["symmetry"] === true && codes.length === 1;
-  const found = new Map<string, WithinReach>();
-  // The command line serves the page with a policy that forbids compiled code. So the page never uses it.
-  const search = bounded.simulation.exploringFrom(from && placesOf(bounded, from).at(-1)!, {
+export function* lookAhead(question: Question): Generator<Report> {
+  const { setting, codes, maxStates, about } = question;
+  const played = gameOf(setting);
+  const all = about === "runs" ? endlessClaims(setting).filter(isAboutWhatFollows) : played.simulation.claims;
+  const claims = all.filter(({ name }) => question.claims?.includes(name) ?? true).map(askWithRequests);
+  const entry = makeEntry(gameOf(setting, claims), codes);
+  const violations = new Map<string, Finding>();
+  const noteViolations = (verdicts: readonly Verdict[]): void => {
+    for (const verdict of verdicts) {
+      // Only the decision says in which scenario a run from the start was found.
+      if (codes === null || verdict.trace === undefined || violations.has(verdict.claim)) continue;
+      violations.set(verdict.claim, {
+        claim: verdict.claim,
+        verdict: "violated",
+        way: wayAlong(played, codes, verdict.trace),
+      });
+    }
+  };
+  const options: DecideOptions = {
     maxStates,
-    symmetry,
+    // The command line serves the page with a policy that forbids compiled code.
     generate: false,
-  });
-  for (;;) {
-    const { done, value } = search.next();
-    if (done === true) {
-      for (const { claim, trace } of value.verdicts) {
-        if (trace !== undefined && !found.has(claim)) found.set(claim, { claim, ...wayAlong(game, from, trace) });
-      }
-      const { states, depth, cut } = value;
-      const end = isFinished(value) ? "all" : "limit";
-      yield { id, states, depth, found: [...found.values()], end, bounds: cut > 0 ? bounds : {} };
-      return;
-    }
-    // Ask for a trace at once, because the exploration changes its tables when it continues.
-    for (const { claim, trace } of value.violations ?? []) {
-      if (found.has(claim)) continue;
-      const shown = trace();
-      if (shown !== undefined) found.set(claim, { claim, ...wayAlong(game, from, shown) });
-    }
-    yield { id, states: value.states, depth: value.depth, found: [...found.values()], end: null, bounds: {} };
+    // Later, the processes differ from each other.
+    ...(codes === null && setting.changes?.["symmetry"] === true && { symmetry: true }),
+    onVerdicts: noteViolations,
+  };
+  const manner = { testsBounds: setting.changes?.["bounds"] === undefined, isTooLarge: about === "steps" };
+  const search = decideClaims(entry.model, entry, () => options, manner);
+  let step = search.next();
+  for (; step.done !== true; step = search.next()) {
+    yield { isDone: false, states: step.value.states, findings: [...violations.values()] };
   }
+  const findings = step.value.verdicts.map((result) => describeResult(played, codes, result));
+  yield { isDone: true, states: asWidest(step.value).states, findings };
+}
+
+/** A model may promise one leader only without requests. The page asks how many can lead in any run, as the map does. */
+function askWithRequests(claim: Claim): Claim {
+  const { withoutRequests: _, ...general } = claim;
+  return leadersClaims().some(({ name }) => name === claim.name) ? general : claim;
+}
+
+/** The game as a cell of the matrix, whose runs begin at the end of these steps. */
+function makeEntry(game: Game, codes: Question["codes"]): Entry {
+  const { setting, algorithm, simulation } = game;
+  const here = codes === null ? null : placesOf(game, codes).at(-1)!;
+  const usual = here === null ? algorithm.bounds : boundsFrom(algorithm, simulation.snapshot(here));
+  const bounds = (setting.changes?.["bounds"] as Scenario["bounds"] | undefined) ?? usual;
+  const scenario = { ...game.scenario, bounds };
+  const isAsGiven = here !== null || algorithm.isExhibit === true;
+  return {
+    id: setting.algorithm,
+    algorithm: setting.algorithm,
+    title: algorithm.title,
+    row: null,
+    crisis: null,
+    model: here === null ? game.model : simulation.modelFrom(here),
+    scenario,
+    parameters: setting.changes?.["parameters"],
+    given: isAsGiven ? ["requests"] : [],
+    fault: isAsGiven ? undefined : findOpenFault(scenario, { isOwn: setting.algorithm === "own" }),
+  };
+}
+
+function describeResult(game: Game, codes: Question["codes"], result: ClaimResult): Finding {
+  const { claim, verdict, trace, liveness, evidence } = result;
+  if (trace === undefined) {
+    const bounds = { ...evidence.scenario.bounds, ...result.bounds };
+    return {
+      claim,
+      verdict,
+      ...(verdict === "holds within bounds" && { bounds }),
+      ...(liveness?.almostSurely === true && { isAlmostSure: true }),
+    };
+  }
+  if (codes !== null) return { claim, verdict, way: wayAlong(game, codes, trace) };
+  const more = changesIn(evidence.scenario, game.scenario);
+  const wider = gameOf(addChanges(game.setting, more));
+  const { codes: all, repeatsFrom } = wayAlong(wider, null, trace);
+  const run = { game: wider, places: placesOf(wider, all), begun: 0, at: 0, loopFrom: repeatsFrom ?? undefined };
+  const needs = listed(Object.keys(more).map((field) => describeNeed(field, evidence.scenario)));
+  const way = { codes: all.slice(1), repeatsFrom };
+  return { claim, verdict, way, address: addressOf(run, claim), ...(needs !== "" && { needs }) };
+}
+
+function describeNeed(field: string, scenario: Scenario): string {
+  const amount = scenario[field as keyof Scenario];
+  if (field === "requests") return counted(scenario.requests, "request");
+  return field.endsWith("Ticks")
+    ? `a fault of ${counted(Number(amount), "tick")}`
+    : `${field} ${JSON.stringify(amount)}`;
 }

@@ -117,7 +117,8 @@ function codeOf(action: Action): string {
   return letter + ("from" in action ? `${action.from}-${action.process}` : action.process);
 }
 
-function kindOf(action: Action): ChoiceKind {
+/** The kind of an action. */
+export function kindOf(action: Action): ChoiceKind {
   switch (action.type) {
     case "deliver":
     case "start":

@@ -74,6 +74,14 @@ export function leadersIn({ processes }: Snapshot): readonly number[] {
     .map(({ process }) => process);
 }
 
+/** The processes that are up, and do not follow the first leader. A store follows nobody. */
+export function listUnaware(snapshot: Snapshot, store?: number): readonly number[] {
+  const [leader] = leadersIn(snapshot);
+  return snapshot.processes
+    .filter(({ process, status, leadership }) => status === "up" && process !== store && leadership.leader !== leader)
+    .map(({ process }) => process);
+}
+
 /** Whether exactly one process leads, all others that are up follow it, and no message is in flight. */
 export function isSettled(snapshot: Snapshot): boolean {
   const [leader, ...others] = leadersIn(snapshot);

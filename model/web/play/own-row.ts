@@ -8,20 +8,20 @@ import { markRecovery, markSafety } from "../../matrix/marks.ts";
 import { grouped, plainName } from "../../output/text/words.ts";
 import { addressOf, placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
-import { algorithms } from "./game.ts";
+import { algorithms, listClaims } from "./game.ts";
 import { settingFor } from "./given.ts";
-import type { OwnCell, Question, Report } from "./lookahead.ts";
+import type { OwnCell, Question, Report } from "./question.ts";
 import { beginAtStart } from "./run.ts";
 
 /** Decides the cells one after the other, and yields those that are done. Without faults in its setting, it takes all. */
-export function* decideRow({ id, setting, maxStates }: Question): Generator<Report> {
+export function* decideRow({ setting, maxStates }: Question): Generator<Report> {
   const { model, bounds } = algorithms[setting.algorithm]!;
   const parameters = model.parameters ?? null;
   const entries = entriesFor({ name: setting.algorithm, model, nodes: setting.nodes, bounds, parameters }).filter(
     ({ crisis }) => setting.faults.length === 0 || setting.faults.includes(plainName(crisis!)),
   );
   const done: { entry: Entry; answer: Answer }[] = [];
-  let report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, cells: [] };
+  let report: Report = { isDone: false, states: 0, findings: [], cells: [] };
   for (const entry of entries) {
     // The map shows no claims of the protocol.
     const { own: _, ...asked } = entry;
@@ -34,7 +34,7 @@ export function* decideRow({ id, setting, maxStates }: Question): Generator<Repo
     const isLast = done.length === entries.length;
     report = { ...report, cells: isLast ? all.map(describeCell) : [...report.cells!, describeCell(all.at(-1)!)] };
   }
-  yield { ...report, end: "all" };
+  yield { ...report, isDone: true };
 }
 
 function describeCell(cell: CellResult): OwnCell {
@@ -49,11 +49,12 @@ function describeCell(cell: CellResult): OwnCell {
   );
   const trace = shown?.verdict.trace;
   const places = trace === undefined ? start.places : placesOf(start.game, wayAlong(start.game, null, trace).codes);
+  const claim = listClaims(start.game).find(({ name }) => name === because && trace !== undefined)?.name;
   return {
     fault: plainName(cell.entry.crisis!),
     mark: markSafety(leaders),
     recovery: markRecovery(after),
-    address: addressOf({ ...start, places, at: places.length - 1 }),
+    address: addressOf({ ...start, places, at: places.length - 1, loopFrom: trace?.repeatsFrom }, claim),
     explored: `${grouped(cell.exploration.states)} states were explored here. npx interregnum matrix ${algorithms[algorithm]!.file ?? algorithm} explores more.`,
   };
 }

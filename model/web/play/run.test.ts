@@ -8,14 +8,14 @@ import { mapOf } from "../../matrix/map.ts";
 import { addressOf, codesOf, firstSetting, open } from "./address.ts";
 import { fitSetting, refitSetting, type Setting } from "./game.ts";
 import { openGiven } from "./given.ts";
-import { lookAhead, type Report } from "./lookahead.ts";
+import { lookAhead } from "./lookahead.ts";
 import { leadersIn } from "./ordinary.ts";
+import { findIn, type Report } from "./question.ts";
 import { begin, beginAtStart, ordinaryFrom, take } from "./run.ts";
+import { toldApart } from "./words.ts";
 
 function answer(setting: Setting): Report {
-  const run = beginAtStart(setting);
-  const reports = [...lookAhead({ id: 1, setting, codes: codesOf(run), maxStates: 300_000, about: "beginning" })];
-  return reports.at(-1)!;
+  return [...lookAhead({ setting, codes: null, maxStates: 300_000, about: "steps", claims: [toldApart] })].at(-1)!;
 }
 
 test.each(Object.keys(registry))("%s: an address opens the run that it was made from", (algorithm) => {
@@ -94,10 +94,8 @@ test("The worker finds the recorded shortest counterexamples", { tags: "long" },
       .filter(([, { safety }]) => safety === "two")
       .map(([fault, { crisis, changes }]) => {
         const steps = pinnedRecoveries[`${algorithm}, ${crisis}`]!.stepsToTwo;
-        const way = answer({ algorithm, faults: [fault], nodes: 3, changes }).found.find(
-          ({ claim }) => claim === "epochs tell leaders apart",
-        );
-        return [algorithm, fault, way && way.codes.length - 1, steps] as const;
+        const way = findIn(answer({ algorithm, faults: [fault], nodes: 3, changes }), toldApart)?.way;
+        return [algorithm, fault, way?.codes.length, steps] as const;
       }),
   );
   expect(found.length).toBeGreaterThan(10);

@@ -25,9 +25,16 @@ export interface Run {
 export interface Tour {
   readonly places: readonly Place[];
   /** The headline at its last step, and the explanation. */
-  readonly ending: Headline & { readonly why: string };
+  readonly ending: Ending;
   /** The first step in which a bug makes a difference. */
   readonly marked?: number;
+}
+
+/** The headline at the end of a run, and what led there. */
+export interface Ending extends Headline {
+  readonly why: string;
+  /** How the algorithm gets into such states in any run. */
+  readonly inGeneral?: string;
 }
 
 /** The most steps without a fault that are taken at once. */
@@ -41,6 +48,13 @@ export function placeOf({ places, at }: Run): Place {
 /** The current state as values of the protocol. */
 export function snapshotIn(run: Run): Snapshot {
   return snapshotAt(run.game.simulation, placeOf(run));
+}
+
+/** The names of the claims that the current state, or the step to it, violates. */
+export function listViolatedIn(run: Run): readonly string[] {
+  const { simulation } = run.game;
+  const bits = simulation.violatedAt(placeOf(run));
+  return simulation.claims.filter((_, number) => (bits & (1 << number)) !== 0).map(({ name }) => name);
 }
 
 /** All possible next steps. */

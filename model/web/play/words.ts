@@ -12,10 +12,13 @@ import { headingOf } from "../../output/text/values.ts";
 import { capitalize, listed } from "../../output/text/words.ts";
 import { algorithms } from "./game.ts";
 import { readLook } from "./looks.ts";
-import { leadersIn } from "./ordinary.ts";
+import { leadersIn, listUnaware } from "./ordinary.ts";
 
 /** The default claim on the page. */
 export const oneLeads = "at most one leads";
+
+/** The claim that two leaders are no split brain. */
+export const toldApart = "epochs tell leaders apart";
 
 /**
  * The condition of a cluster: `calm` if one leads, `open` if none does, `outdated` if several lead in different epochs,
@@ -58,7 +61,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
     const others = snapshot.processes.filter(
       ({ process, status }) => process !== first && process !== store && status === "up",
     );
-    const unaware = others.filter(({ leadership }) => leadership.leader !== first).map(({ process }) => process);
+    const unaware = listUnaware(snapshot, store);
     const title = `${capitalize(names.whole(first))} leads.`;
     if (
       snapshot.failing !== undefined &&
@@ -83,7 +86,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
     return {
       mood: "outdated",
       title,
-      text: `${capitalize(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. Writes are safe if each leader writes its ${word} to your data before its first read, and your data refuses lower ${word}s.`,
+      text: `${capitalize(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. So a fence can refuse the writes of an earlier leader here.`,
     };
   }
   return {
@@ -129,7 +132,12 @@ export function questionAbout(claim: Pick<Claim, "name" | "kind">): string {
 
 /** An action in a short sentence. Messages are shown only with their names. */
 export function briefly(action: Action, names: Names): string {
-  return capitalize(actionInWords(withBriefMessage(action), names));
+  return capitalize(tellAction(action, names));
+}
+
+/** The same as a part of a sentence. */
+export function tellAction(action: Action, names: Names): string {
+  return actionInWords(withBriefMessage(action), names);
 }
 
 function withBriefMessage(action: Action): Action {

@@ -1,12 +1,12 @@
 /** The worker of the page. */
-import { lookAtRuns } from "./endless.ts";
-import { lookAhead, type Question, type Report } from "./lookahead.ts";
+import { lookAhead } from "./lookahead.ts";
 import { decideRow } from "./own-row.ts";
+import { type Question, type Report, reportFailure } from "./question.ts";
 
-/** The part of a worker's global object that is used here. */
+/** The part of a worker's global object that is used here. A report has the `id` of its question. */
 export interface WorkerScope {
-  onmessage: ((event: { readonly data: Question | null }) => void) | null;
-  postMessage(report: Report): void;
+  onmessage: ((event: { readonly data: { readonly id: number; readonly question: Question } | null }) => void) | null;
+  postMessage(message: { readonly id: number; readonly report: Report }): void;
 }
 
 /** The time between two checks for a new question, in milliseconds. */
@@ -15,23 +15,22 @@ const sliceMs = 40;
 /** Answers questions in a worker. A new question, or `null`, ends the previous one. */
 export function serveLookahead(scope: WorkerScope): void {
   let current = 0;
-  scope.onmessage = async ({ data: question }) => {
-    current = question?.id ?? 0;
-    if (question === null) return;
+  scope.onmessage = async ({ data }) => {
+    current = data?.id ?? 0;
+    if (data === null) return;
+    const { id, question } = data;
     try {
       let reported = 0;
-      const answer = { steps: lookAhead, beginning: lookAhead, runs: lookAtRuns, row: decideRow }[question.about];
-      for (const report of answer(question)) {
+      for (const report of question.about === "row" ? decideRow(question) : lookAhead(question)) {
         const now = performance.now();
-        if (report.end === null && now - reported < sliceMs) continue;
+        if (!report.isDone && now - reported < sliceMs) continue;
         reported = now;
-        scope.postMessage(report);
+        scope.postMessage({ id, report });
         await new Promise((resolve) => setTimeout(resolve));
-        if (current !== question.id) return;
+        if (current !== id) return;
       }
     } catch (error) {
-      const problem = error instanceof Error ? error.message : String(error);
-      scope.postMessage({ id: question.id, states: 0, depth: 0, found: [], end: "limit", bounds: {}, problem });
+      scope.postMessage({ id, report: reportFailure(error) });
     }
   };
 }

@@ -7,6 +7,7 @@ import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
 import { changed, type Entry } from "../../catalogue/entry.ts";
 import { catalogue } from "../../catalogue/index.ts";
 import { isSteppingDown, steppingDownClaims } from "../../catalogue/leaders.ts";
+import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
 import { lookedAtForRecovery, modelOf } from "../../catalogue/recoveries.ts";
 import { raiseBounds } from "../../checker/decide/failover.ts";
 import { finish } from "../../checker/explore/explore.ts";
@@ -14,15 +15,18 @@ import { type Action, type Exploration, explore, type Scenario, type Trace } fro
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { refuteBeyondBounds } from "../../checker/test/support/refute.ts";
 import { choosingBy } from "../../checker/util/random.ts";
+import { mapOf } from "../../matrix/map.ts";
 import { type Exhibit, verdictOf } from "../../museum/index.ts";
+import { plainName } from "../../output/text/words.ts";
 import { addressOf } from "../play/address.ts";
+import type { Showing } from "../play/ending.ts";
 import { versionsOf } from "../play/exhibited.ts";
 import { algorithms, type Game, gameOf, type Setting } from "../play/game.ts";
 import { changesIn, placesAlong, settingFor, startOf } from "../play/given.ts";
 import { choicesAt, snapshotAt } from "../play/moves.ts";
-import { leadersIn, ordinaryMove } from "../play/ordinary.ts";
+import { leadersIn, listUnaware, ordinaryMove } from "../play/ordinary.ts";
 import { initialPlaces, ordinarySteps } from "../play/run.ts";
-import type { Recorded, Showing } from "../play/tour.ts";
+import type { Recorded } from "../play/tour.ts";
 
 /** The shortest run with the bug of an exhibit. */
 export function findExhibitRun(exhibit: Exhibit): Recorded {
@@ -45,11 +49,33 @@ export function* findCellRuns(entry: Entry, showing: Showing): Generator<Recorde
     yield* findExamples(settingIn(scenario));
     return;
   }
+  if (showing === "fenced" && isOneWithoutRequests(entry)) {
+    yield* findRequestRuns(entry);
+    return;
+  }
   if (showing === "returns") yield* findOrdinaryLoops(settingIn(scenario));
   for (const [used, trace] of findTraces(entry, showing))
     yield recordTrace(settingIn(used), trace, showing === "stuck");
   // Invitation begins with three leaders. Its run is to show the fault, too.
   if (showing === "fenced") yield* findExamples(settingIn(scenario), true);
+}
+
+/** Whether two lead in a cell only after a request. */
+export function isOneWithoutRequests({ row, crisis }: Pick<Entry, "row" | "crisis">): boolean {
+  return withoutRequests[row!]![plainName(crisis!)]!.safety === "one";
+}
+
+const withoutRequests = mapOf(pinned, pinnedRecoveries);
+
+/** A shortest run with a request in which two lead. */
+function* findRequestRuns({ algorithm, crisis, model, parameters, scenario }: Entry): Generator<Recorded> {
+  const asked = { ...scenario, requests: 1 };
+  const { verdicts } = explore(changed(model, { claims: [atMostOneLeads([])] }), asked, {
+    parameters,
+    maxStates: 1_500_000,
+  });
+  const trace = verdicts.find(({ claim }) => claim === atMostOneLeads().name)?.trace;
+  if (trace !== undefined) yield recordTrace(settingFor(algorithm, crisis, asked, parameters ?? null), trace);
 }
 
 function* findTraces(entry: Entry, showing: Showing): Generator<readonly [Scenario, Trace]> {
@@ -167,7 +193,7 @@ function makeExample(game: Game, seed: number, endsWithTwo: boolean): readonly P
   // A process without a disk cannot lose a write. It crashes all the same.
   const possible = listFaults().length > 0 ? listFaults() : listChoices("fault");
   const fault = possible.find(({ action }) => concerns(action, leader)) ?? possible[0];
-  if (fault === undefined) return places;
+  if (fault === undefined) return awaitFollowers(game, places);
   places.push(fault.outcomes[0]!.to);
   const isTwo = (): boolean => endsWithTwo && listLeaders().length > 1;
   const isReplaced = (): boolean => isLed() && listLeaders()[0] !== leader;
@@ -177,7 +203,17 @@ function makeExample(game: Game, seed: number, endsWithTwo: boolean): readonly P
   const [repair] = listChoices("repair");
   if (repair !== undefined) places.push(repair.outcomes[0]!.to);
   goOn((ticks) => isTwo() || (isLed() && ticks >= (endsWithTwo ? 12 : isLater ? 1 : 0)));
-  return places;
+  return endsWithTwo ? places : awaitFollowers(game, places);
+}
+
+/** A run that goes on without faults until all follow one leader; the run itself if they never do. */
+export function awaitFollowers(game: Game, places: readonly Place[]): readonly Place[] {
+  const areFollowing = (place: Place): boolean => {
+    const snapshot = snapshotAt(game.simulation, place);
+    return leadersIn(snapshot).length === 1 && listUnaware(snapshot, game.algorithm.model.store).length === 0;
+  };
+  const longer = ordinarySteps(game, places, areFollowing);
+  return areFollowing(longer.at(-1)!) ? longer : places;
 }
 
 /** Whether a fault affects only this process. */

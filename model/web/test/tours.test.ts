@@ -8,7 +8,7 @@ import { isLiveness } from "../../../spec/claim.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { oneCanLeadAgain } from "../../../spec/claims/recovery.ts";
 import { catalogue } from "../../catalogue/index.ts";
-import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
+import { pinned, pinnedRecoveries, pinnedRequests } from "../../catalogue/pins.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { expectRecorded, isRecording } from "../../catalogue/test/recording.ts";
 import { finish } from "../../checker/explore/explore.ts";
@@ -18,16 +18,18 @@ import { type MapCell, mapOf } from "../../matrix/map.ts";
 import { type Exhibit, playedExhibits } from "../../museum/index.ts";
 import { nameAmong } from "../../output/text/claims.ts";
 import { codesOf, placesOf } from "../play/address.ts";
+import type { Showing } from "../play/ending.ts";
 import { algorithms, gameOf } from "../play/game.ts";
 import { choicesAt, snapshotAt } from "../play/moves.ts";
 import { leadersIn } from "../play/ordinary.ts";
-import type { Run } from "../play/run.ts";
-import { listShowings, openCell, openExhibit, type Recorded, type Showing } from "../play/tour.ts";
-import { findCellRuns, findExhibitRun } from "./find-tours.ts";
+import { type Run, traceIn } from "../play/run.ts";
+import { listShowings, openCell, openExhibit, type Recorded } from "../play/tour.ts";
+import { isFault } from "../play/why.ts";
+import { awaitFollowers, findCellRuns, findExhibitRun, isOneWithoutRequests } from "./find-tours.ts";
 
 const file = fileURLToPath(new URL("../play/tours.json", import.meta.url));
 const recorded: Readonly<Record<string, Recorded>> = JSON.parse(readFileSync(file, "utf8"));
-const cells = Object.entries(mapOf(pinned, pinnedRecoveries))
+const cells = Object.entries(mapOf(pinned, pinnedRecoveries, pinnedRequests))
   .filter(([algorithm]) => algorithm in registry)
   .flatMap(([algorithm, row]) =>
     Object.entries(row).flatMap(([fault, cell]) =>
@@ -77,7 +79,7 @@ function expectLoop(run: Run): readonly Snapshot[] {
 
 /** Whether the checker confirms that no continuation has exactly one leader. */
 function isStuck(run: Run): boolean {
-  const game = gameOf(run.game.setting, {}, [oneCanLeadAgain()]);
+  const game = gameOf(run.game.setting, [oneCanLeadAgain()]);
   const search = game.simulation.exploringFrom(placesOf(game, codesOf(run)).at(-1)!, {
     maxStates: 20_000,
     generate: false,
@@ -110,7 +112,10 @@ function expectCell(cell: MapCell, showing: Showing, given: Recorded): void {
   expect(states.length).toBeLessThan(120);
   expect(why.length).toBeGreaterThan(40);
   expect(mood).toBe(showing === "example" ? "calm" : ["fenced", "returns"].includes(showing) ? "outdated" : "two");
-  if (showing === "example" || showing === "fenced") expectFault(run, cell, showing);
+  const isByRequest = showing === "fenced" && isOneWithoutRequests(cell);
+  if (isByRequest) expect(why).toMatch(/In step \d+, process \d is asked/);
+  else if (showing === "example" || showing === "fenced") expectFault(run, cell, showing);
+  expectStory(run, why);
   const checks: Readonly<Record<Showing, () => void>> = {
     two: () => {
       expect(isViolated(run, epochsTellLeadersApart().name)).toBe(true);
@@ -135,9 +140,29 @@ function expectCell(cell: MapCell, showing: Showing, given: Recorded): void {
     example: () => {
       expect(title).toMatch(/ leads\.$/);
       expect(Math.max(...states.map((state) => leadersIn(state).length))).toBe(1);
+      // It ends with a process that does not follow only if that lasts, and then says why it has recovered.
+      expect(awaitFollowers(run.game, run.places)).toHaveLength(run.places.length);
+      expect(why.includes("asks only that exactly one")).toBe(tour!.ending.text.includes("not follow"));
     },
   };
   checks[showing]();
+}
+
+/** The explanation names each fault of the run with its step, and tells no fault, loop or rest that the run lacks. */
+function expectStory(run: Run, why: string): void {
+  const { steps, initial } = traceIn(run);
+  const faults = steps.filter(({ action }) => isFault(action));
+  const told = [...why.matchAll(/In steps? ([\d, ]+(?:and \d+)?)/g)].flatMap(([, list]) =>
+    list!.match(/\d+/g)!.map(Number),
+  );
+  expect(told).toEqual(expect.arrayContaining(faults.map(({ step }) => step)));
+  if (faults.length > 0) expect(why).not.toContain("has no fault");
+  else expect(why).not.toMatch(/crashes|fault happens/);
+  expect(why.includes("can repeat forever")).toBe((run.loopFrom ?? steps.length) < steps.length);
+  if (why.includes("keeps taking steps")) expect(run.loopFrom).toBeLessThan(steps.length);
+  const { processes } = steps.at(-1)?.after ?? initial;
+  const pending = processes.flatMap(({ timers, inbox }) => [...Object.keys(timers), ...inbox]);
+  if (why.includes("No timer is set")) expect(pending).toEqual([]);
 }
 
 function expectFault({ game, places }: Run, { crisis }: MapCell, showing: Showing): void {
@@ -183,6 +208,7 @@ function expectExhibit(exhibit: Exhibit, given: Recorded): void {
   });
   expect(tour!.marked).toBeGreaterThanOrEqual(0);
   expect(mended!.tour!.ending).toMatchObject({ mood: "calm", why: expect.stringMatching(/step \d+|at the start/) });
+  expect(mended!.tour!.ending.why).toMatch(/With the bug, [^.]{12,}.*\. With the fix, [^.]{8,}/);
   expect(mended!.run.places.length).toBeGreaterThanOrEqual(tour!.marked!);
   if (isLiveness(run.game.simulation.claims[0]!)) expectLoop(run);
   else {

@@ -1,19 +1,19 @@
 /** Asks the checker what can follow a moment of a running cluster. */
 import type { JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { nameClaim } from "../../output/text/claims.ts";
 import { listed } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
 import type { Way } from "../play/along.ts";
 import { algorithms, needsThePast } from "../play/game.ts";
-import { beginAtStart, placeOf } from "../play/run.ts";
+import { beginAtStart } from "../play/run.ts";
 import { oneLeads } from "../play/words.ts";
 import type { Moment, Rules } from "../watch/cluster.ts";
 import { describePremises, makeSetting } from "../watch/question.ts";
+import { Claims } from "./claims.tsx";
 import { LongRun } from "./long-run.tsx";
-import { Reach } from "./reach.tsx";
+import { Reach, useReach } from "./reach.tsx";
 import { FaultOptions } from "./setting.tsx";
-import { firstLimit, useLookahead } from "./use-lookahead.ts";
 
 interface AskProps {
   readonly rules: Rules;
@@ -53,8 +53,7 @@ export function Ask({ fault, onAsk, ...rest }: AskProps): JSX.Element {
 function Answer({ rules, moment, fault, onShow }: Omit<AskProps, "onAsk"> & { readonly fault: string }): JSX.Element {
   const run = useMemo(() => beginAtStart(makeSetting(rules, moment, fault)), [moment, fault]);
   const { game } = run;
-  const [maxStates, setMaxStates] = useState(firstLimit);
-  const report = useLookahead(run, false, maxStates);
+  const answers = useReach(run, oneLeads, false);
   const show = ({ codes, repeatsFrom }: Way, claim: string): void => {
     const places = placesOf(game, [...codesOf(run), ...codes]);
     onShow({ run: { ...run, places, loopFrom: repeatsFrom ?? undefined }, claim, problem: null });
@@ -63,14 +62,9 @@ function Answer({ rules, moment, fault, onShow }: Omit<AskProps, "onAsk"> & { re
     (claim) => claim.kind !== "sometimes" && needsThePast(claim),
   );
   return (
-    <Reach
-      {...{ game, report }}
-      focus={oneLeads}
-      violated={game.simulation.violatedAt(placeOf(run))}
-      isPaused={false}
-      onShow={show}
-      onMore={() => setMaxStates(maxStates * 5)}
-    >
+    <>
+      <Reach {...{ run, answers }} focus={oneLeads} isPaused={false} onShow={show} />
+      <Claims run={run} isPaused={answers.here?.isDone !== true} onShow={show} />
       <LongRun run={run} isPaused={false} onShow={show} isOpenAtFirst />
       <h3>What is explored</h3>
       <p class="faint">
@@ -78,6 +72,6 @@ function Answer({ rules, moment, fault, onShow }: Omit<AskProps, "onAsk"> & { re
         {leftOut.length > 0 &&
           ` Left out, because they need the past: ${listed(leftOut.map((claim) => `“${nameClaim(claim)}”`))}.`}
       </p>
-    </Reach>
+    </>
   );
 }

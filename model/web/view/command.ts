@@ -1,7 +1,6 @@
 /** The command for the current game. */
-import { canonical } from "../../checker/index.ts";
 import { scenarioAsTyped } from "../../output/text/options.ts";
-import { fitSetting, type Game } from "../play/game.ts";
+import { fitSetting, type Game, isSameSetting } from "../play/game.ts";
 
 /**
  * The command that explores a setting from its initial states.
@@ -11,8 +10,7 @@ import { fitSetting, type Game } from "../play/game.ts";
 export function commandFor({ setting, algorithm, scenario }: Game, question: string): string {
   const { faults, nodes, changes } = setting;
   const size = nodes === 3 ? [] : [`--nodes ${nodes}`];
-  const isCrisis =
-    faults.length === 1 && canonical(setting) === canonical(fitSetting(setting.algorithm, faults, nodes));
+  const isCrisis = faults.length === 1 && isSameSetting(setting, fitSetting(setting.algorithm, faults, nodes));
   const options = isCrisis ? [`--crisis ${faults[0]}`, ...size] : scenarioAsTyped(scenario);
   const set = Object.entries((changes?.["parameters"] ?? {}) as object).map(
     ([name, value]) => `--set '${name}=${JSON.stringify(value)}'`,

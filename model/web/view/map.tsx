@@ -6,8 +6,9 @@ import type { MapCell } from "../../matrix/map.ts";
 import { formatWithProof, type Mark } from "../../matrix/marks.ts";
 import { describeAmounts } from "../../matrix/words.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
+import type { Showing } from "../play/ending.ts";
 import { algorithms, faults } from "../play/game.ts";
-import { listShowings, type Showing } from "../play/tour.ts";
+import { listShowings } from "../play/tour.ts";
 import { shortTitleOf } from "../play/words.ts";
 import { OwnRow } from "./own-row.tsx";
 import { families } from "./setting.tsx";
@@ -30,8 +31,8 @@ export function CrisisMap(): JSX.Element {
       <div class="intro">
         <h1>Which election survives what?</h1>
         <p class="rule">
-          Three processes, one fault, and no requests. Each cell says how many can lead at once, and then whether it
-          recovers. Click a cell to see a run.
+          Three processes and one fault, with requests if the algorithm takes some. Each cell says how many can lead at
+          once, and then whether it recovers. Click a cell to see a run.
         </p>
       </div>
       <div class="card">

@@ -1,8 +1,6 @@
 /** The row of the map for the user's own protocol. Nothing is recorded for it, so the checker fills it cell by cell. */
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
 import { algorithms, faults, listFaultsOf } from "../play/game.ts";
-import { beginAtStart } from "../play/run.ts";
 import { useLookahead } from "./use-lookahead.ts";
 import { Answer, Word } from "./word.tsx";
 
@@ -10,10 +8,11 @@ import { Answer, Word } from "./word.tsx";
 const mostStates = 50_000;
 
 export function OwnRow({ chosen }: { readonly chosen: string }): JSX.Element {
-  const { title, model } = algorithms["own"]!;
+  const { title } = algorithms["own"]!;
   const names = [...faults.keys()].filter((name) => listFaultsOf("own").includes(name));
-  const start = useMemo(() => beginAtStart({ algorithm: "own", faults: [], nodes: 3 }), [model]);
-  const { cells = [], problem } = useLookahead(start, false, mostStates, "row") ?? {};
+  const setting = { algorithm: "own", faults: [], nodes: 3 };
+  const { cells = [], problem } =
+    useLookahead("row", { setting, codes: null, maxStates: mostStates, about: "row" }, false) ?? {};
   return (
     <tr>
       <th scope="row">{title}</th>
@@ -23,7 +22,7 @@ export function OwnRow({ chosen }: { readonly chosen: string }): JSX.Element {
         return (
           <td key={fault} class={fault === chosen ? "chosen" : ""} data-fault={position < 0 ? undefined : name}>
             {cell !== undefined && (
-              <a class="tile" href={`#${cell.address}`} title={cell.explored}>
+              <a class="tile" href={`#${encodeURI(cell.address)}`} title={cell.explored}>
                 <Answer mark={cell.mark} /> <Answer mark={cell.recovery} />
               </a>
             )}

@@ -4,20 +4,21 @@ import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { choosingBy } from "../../checker/util/random.ts";
-import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";
-import { grouped } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
 import type { Way } from "../play/along.ts";
+import { isKept } from "../play/answers.ts";
 import { listClaims, refitSetting, type Setting } from "../play/game.ts";
 import { type Move, snapshotAt } from "../play/moves.ts";
 import { ordinaryMove } from "../play/ordinary.ts";
 import { describeTiming } from "../play/premises.ts";
+import { findIn } from "../play/question.ts";
 import {
   begin,
   beginAtStart,
   choicesIn,
+  listViolatedIn,
   ordinaryFrom,
   placeOf,
   type Run,
@@ -25,11 +26,12 @@ import {
   take,
   traceIn,
 } from "../play/run.ts";
+import { tellRun } from "../play/why.ts";
 import { findWiring } from "../play/wiring.ts";
 import { briefly, type Headline, headlineOf, oneLeads, questionAbout, shortTitleOf } from "../play/words.ts";
 import { AllChoices, inOrder } from "./choices.tsx";
+import { Claims } from "./claims.tsx";
 import { suggestionFor } from "./coach.ts";
-import { commandFor } from "./command.ts";
 import { History } from "./history.tsx";
 import { Logs } from "./logs.tsx";
 import { LongRun } from "./long-run.tsx";
@@ -38,13 +40,13 @@ import { Legend } from "./messages.tsx";
 import { ExhibitCard } from "./museum.tsx";
 import { exhibitOf } from "./museum-data.ts";
 import { PlayedCluster } from "./played-cluster.tsx";
-import { Reach } from "./reach.tsx";
+import { Reach, useReach } from "./reach.tsx";
 import { Result } from "./result.tsx";
 import { SettingSentence } from "./setting.tsx";
 import { Controls, Stage, Tabs } from "./stage.tsx";
 import { States } from "./states.tsx";
 import { useKeys } from "./use-keys.ts";
-import { exhibitLimit, firstLimit, useLookahead, wantedLimit } from "./use-lookahead.ts";
+import { useSearch } from "./use-search.ts";
 import type { About } from "./views.ts";
 
 interface PlayProps extends Opened {
@@ -66,40 +68,19 @@ function prefersStillness(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }
 
-export function Play({
-  run,
-  claim,
-  isSought: isSoughtAtFirst,
-  tour,
-  about,
-  onRun,
-  onOpen,
-  onProblem,
-}: PlayProps): JSX.Element {
+export function Play({ run, claim, isSought, tour, about, onRun, onOpen, onProblem }: PlayProps): JSX.Element {
   const { game, at, places, begun, loopFrom } = run;
   // A run that is opened at its start is an example, and plays by itself.
   const [isRunning, setIsRunning] = useState(at === 0 && places.length > 1);
   const isLast = at === places.length - 1;
   const isPlaying = isRunning && !isLast;
-  /** The claim for which a counterexample is sought, since the address has no steps. */
-  const [wanted, setWanted] = useState(isSoughtAtFirst ? claim : null);
   const paceMs = useRef(stepMsFor(places.length - at));
   const [hint, setHint] = useState<string | null>(null);
-  const [maxStates, setMaxStates] = useState(exhibitOf(game.setting.algorithm) === null ? firstLimit : exhibitLimit);
   const [tab, setTab] = useState(0);
   const snapshot = useMemo(() => snapshotIn(run), [placeOf(run)]);
   const choices = choicesIn(run);
   const trace = useMemo(() => traceIn(run), [places]);
   const names = namesIn(trace);
-  // From another initial state, the counterexample may be shorter, or the only one.
-  const isSought = wanted !== null && places.length === 1;
-  const report = useLookahead(
-    run,
-    isPlaying,
-    isSought ? Math.max(maxStates, wantedLimit) : maxStates,
-    isSought ? "beginning" : "steps",
-    isSought ? wanted : null,
-  );
   // With reduced motion, a run that would play by itself is shown at its end.
   useEffect(() => {
     if (isPlaying && prefersStillness()) onRun({ ...run, at: places.length - 1 }, claim);
@@ -147,11 +128,6 @@ export function Play({
     else walk({ ...to, loopFrom: at + repeatsFrom }, at, violated);
   };
   const isEndless = (name: string): boolean => !game.simulation.claims.some((one) => one.name === name);
-  /** Does the same for steps that start with the number of an initial state. */
-  const showFromStart = ({ codes, repeatsFrom }: Way): void => {
-    const found = placesOf(game, codes);
-    walk({ game, places: found, begun: 0, at: found.length - 1, loopFrom: repeatsFrom ?? undefined }, 0, claim);
-  };
   const set = (setting: Setting): void => {
     try {
       onOpen({
@@ -163,17 +139,7 @@ export function Play({
       onProblem(error instanceof Error ? error.message : String(error));
     }
   };
-  useEffect(() => {
-    if (wanted === null || report === null) return;
-    const found = report.found.find((one) => one.claim === wanted);
-    if (found !== undefined) showFromStart(found);
-    if (found !== undefined || report.end !== null) setWanted(null);
-    // For the corrected version of an exhibit, the missing counterexample is the expected answer.
-    if (found === undefined && report.end !== null && exhibitOf(game.setting.algorithm) === null) {
-      const command = commandFor(game, writeClaimOption(wanted, game.simulation.claims));
-      onProblem(`There is no counterexample in the ${grouped(report.states)} states that were explored. ${command}`);
-    }
-  }, [report, wanted]);
+  useSearch(game, isSought ? claim : null, onProblem);
   useKeys({
     ArrowLeft: () => go(at - 1),
     ArrowRight: forward,
@@ -191,17 +157,16 @@ export function Play({
   const focus = shown?.exhibit.claim ?? lasting ?? oneLeads;
   const isOnTour = places === tour?.places;
   const isFree = !isPlaying && !isOnTour && shown === null && focus === oneLeads;
-  const violated = game.simulation.violatedAt(placeOf(run));
-  const number = game.simulation.claims.findIndex(({ name }) => name === focus);
-  const focused = game.simulation.claims[number]!;
+  const answers = useReach(run, focus, isPlaying);
+  const focused = game.simulation.claims.find(({ name }) => name === focus)!;
   const isInLoop = loopFrom !== undefined && at >= loopFrom;
   const inLoop = isInLoop && asked !== undefined && isLiveness(asked) ? asked : undefined;
-  const isNow = (violated & (1 << number)) !== 0 && (focus !== oneLeads || shown !== null);
+  const isNow = listViolatedIn(run).includes(focus) && (focus !== oneLeads || shown !== null);
   const broken = inLoop ?? (isNow ? focused : undefined);
   const ending = isOnTour && isLast ? tour.ending : undefined;
   const usual = headlineOf(snapshot, names, choices.length > 0, game.algorithm.model.store);
   const headline = ending ?? (broken === undefined ? usual : announceViolation(broken));
-  const isProved = report?.end === "all" && !report.found.some((found) => found.claim === focus);
+  const finding = findIn(answers.here, focus);
   const advice = isInLoop
     ? describeLoop(loopFrom, places.length - 1)
     : isFree
@@ -253,9 +218,10 @@ export function Play({
           {!isPlaying && (
             <Result
               {...{ ending, algorithm }}
+              tell={() => tellRun(trace, at)}
               mood={shown === null && focus === oneLeads ? usual.mood : null}
-              isProved={isProved && at > begun}
-              isBounded={Object.keys(report?.bounds ?? {}).length > 0}
+              isProved={isKept(finding) && at > begun}
+              isBounded={finding?.verdict === "holds within bounds"}
               onRaft={
                 isOnTour || game.algorithm.family === "raft"
                   ? null
@@ -265,19 +231,17 @@ export function Play({
           )}
           {about?.view === "map" && <CellCard {...about} />}
           {shown !== null && <ExhibitCard {...shown} isExplained={ending !== undefined && shown.isBuggy} />}
-          <section class="card" aria-labelledby="reach">
+          <section class="card questions" aria-labelledby="reach">
             <h2 id="reach" class="unseen">
               What can still go wrong
             </h2>
-            <Reach
-              {...{ game, focus, violated, report }}
-              isPaused={isPlaying}
-              onShow={show}
-              onHint={setHint}
-              onMore={() => setMaxStates(maxStates * 5)}
-            >
-              {shown === null && <LongRun run={run} isPaused={isPlaying} onShow={show} />}
-            </Reach>
+            <Reach {...{ run, focus, answers }} isPaused={isPlaying} onShow={show} onHint={setHint} />
+            {shown === null && (
+              <>
+                <Claims run={run} isPaused={isPlaying || answers.here?.isDone !== true} onShow={show} />
+                <LongRun run={run} isPaused={isPlaying} onShow={show} />
+              </>
+            )}
           </section>
           <section class="card next" aria-labelledby="next">
             <h2 id="next">What happens next?</h2>

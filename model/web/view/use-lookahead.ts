@@ -1,30 +1,19 @@
-/** Asks the worker what can follow the current state. */
+/** Puts a question to a worker. */
 import { useEffect, useState } from "preact/hooks";
-import { codesOf } from "../play/address.ts";
 import { additions } from "../play/game.ts";
-import type { Question, Report, Topic } from "../play/lookahead.ts";
-import type { Run } from "../play/run.ts";
+import { type Question, type Report, reportFailure } from "../play/question.ts";
 import { loadScript } from "./load-script.ts";
 
 /** The function around the script of the worker, once `checker.js` has loaded: see `.scripts/page.js`. */
 declare const interregnumChecker: () => void;
 
-/** The most states that are explored before the user asks for more. */
-export const firstLimit = 300_000;
-
-/** The same limit for an exhibit. It is high enough to check the corrected reducers completely. */
-export const exhibitLimit = 500_000;
-
-/** The same limit for a counterexample that the user came to see. */
-export const wantedLimit = 1_000_000;
-
 /** The delay before the worker starts, in milliseconds. If the user continues within it, no answer is needed. */
 const pauseMs = 150;
 
-/** One worker explores states, and one infinite runs. Each answers only the latest question. */
-const workers: { steps?: Worker; runs?: Worker } = {};
+/** The workers, by the parts of the page that ask them. Each answers only its latest question. */
+const workers = new Map<string, Worker>();
 let lastId = 0;
-/** The results so far, by run and limit. After a step back, the answer is there at once. */
+/** The results so far, by question. After a step back, the answer is there at once. */
 const known = new Map<string, Report>();
 const mostKnown = 200;
 
@@ -35,57 +24,52 @@ function workerScript(): string {
 
 /** Starts a new worker for the next question, so that it knows the scripts that were loaded since. */
 export function renewWorker(): void {
-  for (const worker of Object.values(workers)) worker.terminate();
-  delete workers.steps;
-  delete workers.runs;
+  for (const worker of workers.values()) worker.terminate();
+  workers.clear();
+}
+
+function findWorker(asker: string): Worker {
+  if (!workers.has(asker)) {
+    workers.set(asker, new Worker(URL.createObjectURL(new Blob([workerScript()], { type: "text/javascript" }))));
+  }
+  return workers.get(asker)!;
 }
 
 /**
- * The results for the states that can follow.
+ * The latest report on a question.
  *
- * @param isPaused - whether no question is asked now, because the run is playing or the answer is not shown
- * @param claim - the only claim to check; `null` for all
+ * @param asker - names the part of the page. Each has a worker of its own
+ * @param isPaused - whether the question is not asked now, because the run is playing or the answer is not shown
  */
-export function useLookahead(
-  run: Run,
-  isPaused: boolean,
-  maxStates: number,
-  about: Topic = "steps",
-  claim: string | null = null,
-): Report | null {
-  const { setting } = run.game;
-  const codes = codesOf({ game: run.game, places: run.places.slice(0, run.at + 1) });
-  const key = JSON.stringify([setting, codes, maxStates, about, claim]);
+export function useLookahead(asker: string, question: Question, isPaused: boolean): Report | null {
+  const key = JSON.stringify(question);
   const [state, setState] = useState<{ readonly key: string; readonly report: Report } | null>(null);
   useEffect(() => {
     if (isPaused || known.has(key)) return;
-    const kind = about === "runs" ? "runs" : "steps";
     let isAsked = false;
     let isWanted = true;
-    const fail = ({ message: problem }: Error): void => {
-      const report: Report = { id: 0, states: 0, depth: 0, found: [], end: "limit", bounds: {}, problem };
-      if (isWanted) setState({ key, report });
+    const fail = (error: unknown): void => {
+      if (isWanted) setState({ key, report: reportFailure(error) });
     };
     const ask = (): void => {
       if (!isWanted) return;
-      const question: Question = { id: ++lastId, setting, codes, maxStates, about, claim };
+      const id = ++lastId;
       isAsked = true;
-      workers[kind] ??= new Worker(URL.createObjectURL(new Blob([workerScript()], { type: "text/javascript" })));
-      const worker = workers[kind];
-      worker.onmessage = ({ data: report }: { readonly data: Report }) => {
-        if (report.id !== question.id) return;
-        if (report.end !== null) known.set(key, report);
+      const worker = findWorker(asker);
+      worker.onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly report: Report }>) => {
+        if (data.id !== id) return;
+        if (data.report.isDone) known.set(key, data.report);
         if (known.size > mostKnown) known.delete(known.keys().next().value!);
-        setState({ key, report });
+        setState({ key, report: data.report });
       };
-      worker.postMessage(question);
+      worker.postMessage({ id, question });
     };
     const pause = setTimeout(() => loadScript("checker.js").then(ask, fail), pauseMs);
     return () => {
       isWanted = false;
       clearTimeout(pause);
       // Nobody waits for the answer any more.
-      if (isAsked && !known.has(key)) workers[kind]?.postMessage(null);
+      if (isAsked && !known.has(key)) workers.get(asker)?.postMessage(null);
     };
   }, [key, isPaused]);
   return known.get(key) ?? (state?.key === key ? state.report : null);

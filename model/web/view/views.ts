@@ -1,9 +1,10 @@
 /** Which view an address opens. */
 import type { MapCell, MapOfCrises } from "../../matrix/map.ts";
 import { describeUnknown, type Opened, open } from "../play/address.ts";
+import type { Showing } from "../play/ending.ts";
 import { algorithms } from "../play/game.ts";
 import { type GivenRun, openGiven } from "../play/given.ts";
-import { listShowings, openCell, openExhibit, type Recorded, type Showing } from "../play/tour.ts";
+import { listShowings, openCell, openExhibit, type Recorded } from "../play/tour.ts";
 import { prepareRules } from "../watch/cluster.ts";
 import { exhibitsNow } from "./museum-data.ts";
 

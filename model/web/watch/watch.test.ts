@@ -4,11 +4,11 @@ import { type Action, canonical, type Snapshot } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
 import { addressOf, open } from "../play/address.ts";
-import { lookAtRuns } from "../play/endless.ts";
 import { algorithms, faults, gameOf } from "../play/game.ts";
-import { lookAhead, type Report } from "../play/lookahead.ts";
+import { lookAhead } from "../play/lookahead.ts";
 import { readLog, readLook, readMessage, readProgress } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
+import type { Report } from "../play/question.ts";
 import { beginAtStart, placeOf, snapshotIn } from "../play/run.ts";
 import { describeTimer } from "../play/timers.ts";
 import { isSameLink } from "../play/wiring.ts";
@@ -35,10 +35,13 @@ const stopLeader = (film: Film): Film => act(film, { type: "crash", process: lis
 /** The checker's last report on a moment. */
 function ask(film: Film, about: "steps" | "runs", fault = "calm"): Report {
   const setting = makeSetting(film.rules, getMoment(film), fault);
-  return [
-    ...(about === "runs" ? lookAtRuns : lookAhead)({ id: 1, setting, codes: ["0"], maxStates: 20_000, about }),
-  ].at(-1)!;
+  return [...lookAhead({ setting, codes: ["0"], maxStates: 20_000, about })].at(-1)!;
 }
+
+const listWith = ({ findings }: Report, wanted: (verdict: string) => boolean): readonly string[] =>
+  findings.filter(({ verdict }) => wanted(verdict)).map(({ claim }) => claim);
+const listViolated = (report: Report): readonly string[] => listWith(report, (verdict) => verdict === "violated");
+const listOpen = (report: Report): readonly string[] => listWith(report, (verdict) => !verdict.startsWith("holds"));
 
 describe.each(Object.keys(registry))("%s", (algorithm) => {
   test("Five processes elect one leader", () => {
@@ -116,7 +119,7 @@ test("A request is committed with a majority; that of a leader which is cut off 
   perform({ type: "request", process: old }, 8);
   expect(readLogs()).toEqual(Array(3).fill({ compacted: 0, terms: [1, 1], committed: 2 }));
   expect(getFrame(film).notes[0]!.text).toBe(`Process ${old} commits up to entry 2`);
-  expect(ask(film, "steps")).toMatchObject({ found: [] });
+  expect(listViolated(ask(film, "steps"))).toEqual([]);
   const { links } = film.rules.wiring;
   perform({ type: "cut", links: links.filter((link) => link.includes(old)) }, 0);
   perform({ type: "request", process: old }, 20);
@@ -254,14 +257,14 @@ describe("The question to the checker", () => {
   const others = [1, 2, 3].filter((process) => process !== leader);
 
   test("Nothing goes wrong in a calm cluster, but a leader that is cut off gets a rival", () => {
-    expect(ask(elected, "steps")).toMatchObject({ end: "all", found: [] });
+    expect(listOpen(ask(elected, "steps"))).toEqual([]);
     const cut = act(elected, { type: "cut", links: others.map((other) => [leader, other]) });
-    expect(ask(cut, "steps").found.map(({ claim }) => claim)).toEqual(["at most one leads"]);
+    expect(listViolated(ask(cut, "steps"))).toEqual(["at most one leads"]);
   });
 
   test("One of three may stop, but not two", { tags: ["long", "gate"] }, () => {
     const verdictOf = (film: Film) =>
-      ask(film, "runs").endless!.find(({ claim }) => claim === "one can lead again")!.verdict;
+      ask(film, "runs").findings.find(({ claim }) => claim === "one can lead again")!.verdict;
     const one = stopLeader(elected);
     expect([one, act(one, { type: "crash", process: others[0]! })].map(verdictOf)).toEqual(["holds", "violated"]);
   });
@@ -295,7 +298,7 @@ describe("The question to the checker", () => {
       const film = runOn(runOn(startFilm(algorithm, 3), 200, isLed), 20);
       const run = beginAtStart(makeSetting(film.rules, getMoment(film), "calm"));
       expect(run.game.simulation.violatedAt(placeOf(run))).toBe(0);
-      expect(ask(film, "steps")).toMatchObject({ found: [] });
+      expect(listViolated(ask(film, "steps"))).toEqual([]);
     },
   );
 });
@@ -332,7 +335,7 @@ test.each([3, 5])("A shuffled ring of %i has another order, which the checker an
     const { run } = open(addressOf(beginAtStart(makeSetting(film.rules, getMoment(film), "calm"))));
     expect(listOrder(snapshotIn(run))).toEqual(order);
   }
-  expect(ask(film, "steps")).toMatchObject({ end: "all", found: [] });
+  expect(listOpen(ask(film, "steps"))).toEqual([]);
 });
 
 test.each([3, 4, 5, 6, 7, 8, 9])("The lesson on the log shows what it tells, with %i processes", (nodes) => {

@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { pinned, pinnedRecoveries, pinnedRequests } from "../../catalogue/pins.ts";
+import { mapOf } from "../../matrix/map.ts";
+import { codesOf, open } from "./address.ts";
+import { type Answers, answerFromHere, answerFromStart, chooseTone } from "./answers.ts";
+import { fitSetting } from "./game.ts";
+import { lookAhead } from "./lookahead.ts";
+import { findIn, type Report } from "./question.ts";
+import { addRecorded, listRecorded } from "./recorded.ts";
+import { listViolatedIn } from "./run.ts";
+import { oneLeads, toldApart } from "./words.ts";
+
+const map = mapOf(pinned, pinnedRecoveries, pinnedRequests);
+
+function ask(address: string, claim: string): Answers {
+  const { run } = open(address);
+  const question = { setting: run.game.setting, maxStates: 100_000, about: "steps", claims: [claim] } as const;
+  const [here, start] = [codesOf(run), null].map((codes) => [...lookAhead({ ...question, codes })].at(-1)!);
+  return { here: here!, start: start!, isReached: true };
+}
+
+/** Expects that the answer from the start links to a run which ends with the violation. */
+function expectRun({ start }: Answers, claim: string): void {
+  const opened = open(findIn(start, claim)!.address!);
+  expect([opened.problem, opened.claim]).toEqual([null, claim]);
+  expect(listViolatedIn({ ...opened.run, at: opened.run.places.length - 1 })).toContain(claim);
+}
+
+test("An answer that holds only after the first election says so, and gives the one from the start", () => {
+  const answers = ask("record-lease/amnesia", oneLeads);
+  expect(answerFromHere(answers, oneLeads)).toBe("Not from here on, whatever happens next.");
+  expect(answerFromStart(answers, oneLeads, ["yes", "no"])).toBe("From the start: yes, in 10 steps.");
+  expect(chooseTone(answers, oneLeads)).toBe("open");
+  expectRun(answers, oneLeads);
+});
+
+test("The question from the start has requests, as the command has", () => {
+  const answers = ask("raft/calm", oneLeads);
+  expect(answerFromStart(answers, oneLeads, ["yes", "no"])).toMatch(
+    /^From the start: yes, in \d+ steps, with 1 request/,
+  );
+  expectRun(answers, oneLeads);
+});
+
+test("Only a claim that holds from the start is good", () => {
+  const answers = ask("bully/calm", oneLeads);
+  expect([chooseTone(answers, oneLeads), answerFromHere(answers, oneLeads)]).toEqual([
+    "good",
+    "No. It cannot happen in any run.",
+  ]);
+  expect(chooseTone({ ...answers, start: null }, oneLeads)).toBe("open");
+});
+
+test("Raft's writes are not safe with a lost disk", { tags: "long" }, () => {
+  const answers = ask("raft/amnesia", toldApart);
+  expect(chooseTone(answers, toldApart)).toBe("open");
+  expectRun(answers, toldApart);
+});
+
+test("No game is good where the map has a violation, even if the browser's searches miss it", () => {
+  const findings = [oneLeads, toldApart].map((claim) => ({ claim, verdict: "holds within bounds" }) as const);
+  const missed: Report = { isDone: true, states: 1, findings };
+  const cells = ["raft", "lease", "bully", "token-ring"].flatMap((algorithm) =>
+    Object.entries(map[algorithm]!).map(([fault, { safety }]) => {
+      const start = addRecorded(missed, listRecorded(map, fitSetting(algorithm, [fault], 3)));
+      const tones = [oneLeads, toldApart].map((claim) => chooseTone({ here: missed, start, isReached: true }, claim));
+      return `${safety}: ${tones}`;
+    }),
+  );
+  expect(new Set(cells)).toEqual(new Set(["one: good,good", "fenced: open,good", "two: open,open"]));
+});

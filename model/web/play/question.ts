@@ -1,0 +1,76 @@
+/** What the page asks its worker, and the reports that it gets. */
+import type { VerdictName } from "../../checker/index.ts";
+import type { Mark } from "../../matrix/marks.ts";
+import type { Way } from "./along.ts";
+import type { Setting } from "./game.ts";
+
+/** A question about a game. */
+export interface Question {
+  readonly setting: Setting;
+  /** The steps to the state that the question is about, from `codesOf`; `null` for all runs from the start. */
+  readonly codes: readonly string[] | null;
+  /** The most states of each search. */
+  readonly maxStates: number;
+  readonly about: Topic;
+  /** The names of the only claims to decide; all claims of the topic by default. */
+  readonly claims?: readonly string[];
+}
+
+/**
+ * The subject of a question:
+ *
+ * - `steps`: the claims about states and steps
+ * - `runs`: the claims about infinite runs
+ * - `row`: the cells of the map
+ */
+export type Topic = "steps" | "runs" | "row";
+
+/** The verdict on a claim. */
+export interface Finding {
+  readonly claim: string;
+  readonly verdict: VerdictName;
+  /** The bounds within which it holds, if it needs some. */
+  readonly bounds?: Readonly<Record<string, number>>;
+  /** Set if it holds with probability 1, but not in every fair run. */
+  readonly isAlmostSure?: true;
+  /** The steps that violate it. */
+  readonly way?: Way;
+  /** For a violation from the start: the address of its run. */
+  readonly address?: string;
+  /** What that run needs beyond the faults of the game, such as `1 request`. */
+  readonly needs?: string;
+}
+
+/** A cell for a user's protocol. */
+export interface OwnCell {
+  /** The name of its crisis, as it is typed. */
+  readonly fault: string;
+  readonly mark: Mark;
+  readonly recovery: Mark;
+  /** The run that shows the worse line; the beginning if both are good. */
+  readonly address: string;
+  readonly explored: string;
+}
+
+/** The results so far. */
+export interface Report {
+  readonly isDone: boolean;
+  /** The states of the current search, or of the one that stands for the answer. */
+  readonly states: number;
+  /** Until it is done, only the violations. */
+  readonly findings: readonly Finding[];
+  /** The cells that are done, if the question was about the row. */
+  readonly cells?: readonly OwnCell[];
+  /** The reason for a failure, if there was one. */
+  readonly problem?: string;
+}
+
+/** The finding on a claim; `undefined` while there is none. */
+export function findIn(report: Report | null, claim: string): Finding | undefined {
+  return report?.findings.find((one) => one.claim === claim);
+}
+
+/** The report on a question that could not be answered. */
+export function reportFailure(error: unknown): Report {
+  return { isDone: true, states: 0, findings: [], problem: error instanceof Error ? error.message : String(error) };
+}
