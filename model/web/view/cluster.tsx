@@ -6,8 +6,9 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Action } from "../../checker/index.ts";
 import { headingOf } from "../../output/text/values.ts";
 import { capitalize } from "../../output/text/words.ts";
-import { type Flying, layoutOf } from "./geometry.ts";
-import { Link, listShownLinks } from "./links.tsx";
+import type { Pair } from "../play/wiring.ts";
+import { type Flying, findLinksAt, layoutOf, type Point } from "./geometry.ts";
+import { Link } from "./links.tsx";
 import { Menu } from "./menu.tsx";
 import { Message, Passing, placeMessage } from "./messages.tsx";
 import { describeProcess, Label, Process, type Scene } from "./process.tsx";
@@ -38,7 +39,7 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
   // The last one is at the top.
   const inOrder = ids.toSorted((a, b) => Number(a === wiring.store) - Number(b === wiring.store));
   const layout = layoutOf(inOrder, width, height);
-  const pairs = listShownLinks(scene);
+  const pairs = wiring.links;
   const isInRing = wiring.shape === "ring";
   const [selected, setSelected] = useState<Selected | null>(null);
   const process =
@@ -49,6 +50,18 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
   const close = (): void => {
     setSelected(null);
     frame.current?.querySelector<HTMLElement>("[aria-expanded=true]")?.focus();
+  };
+  /** The links that cross where the user has clicked. */
+  const [crossing, setCrossing] = useState<{ readonly at: Point; readonly links: readonly Pair[] } | null>(null);
+  const nameLink = ([one, other]: Pair): string =>
+    `${scene.isCut(one, other) ? "Repair" : "Cut"} the link between ${names.short(one)} and ${names.short(other)}`;
+  /** The buttons of links overlap. So the position of a pointer decides, and only the keyboard takes the button's link. */
+  const clickLink = ({ detail, clientX, clientY }: MouseEvent, own: Pair): void => {
+    const { left, top } = frame.current!.getBoundingClientRect();
+    const at = { x: clientX - left, y: clientY - top };
+    const links = detail === 0 ? [own] : findLinksAt(layout, pairs, at);
+    setCrossing(links.length > 1 ? { at, links } : null);
+    if (links.length === 1) onLink?.(...links[0]!);
   };
   return (
     <div class="cluster" ref={frame} style={{ "--beat": `${beat?.ms ?? 400}ms` }}>
@@ -82,7 +95,7 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
         pairs.map(([one, other]) => {
           const [a, b] = [layout.at(one), layout.at(other)];
           const length = Math.max(24, Math.hypot(b.x - a.x, b.y - a.y) - 2 * layout.radius - 20);
-          const text = `${scene.isCut(one, other) ? "Repair" : "Cut"} the link between ${names.short(one)} and ${names.short(other)}`;
+          const text = nameLink([one, other]);
           const box = placeBox({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }, length, 24);
           return (
             <button
@@ -92,7 +105,7 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
               style={{ ...box, rotate: `${Math.atan2(b.y - a.y, b.x - a.x)}rad` }}
               aria-label={text}
               title={text}
-              onClick={() => onLink(one, other)}
+              onClick={(event) => clickLink(event, [one, other])}
             />
           );
         })}
@@ -112,6 +125,25 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
             />
           );
         })}
+      {crossing !== null && (
+        <Menu title="Which link?" at={crossing.at} layout={layout} onClose={() => setCrossing(null)}>
+          <div class="choices">
+            {crossing.links.map((link) => (
+              <button
+                type="button"
+                key={link.join()}
+                class={`choice ${scene.isCut(...link) ? "repair" : "fault"}`}
+                onClick={() => {
+                  onLink?.(...link);
+                  setCrossing(null);
+                }}
+              >
+                {nameLink(link)}
+              </button>
+            ))}
+          </div>
+        </Menu>
+      )}
       {process !== null && (
         <Menu
           key={process}

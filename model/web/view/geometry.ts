@@ -2,6 +2,7 @@
 
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, type Snapshot } from "../../checker/index.ts";
+import type { Pair } from "../play/wiring.ts";
 
 /** A point of the picture. */
 export interface Point {
@@ -114,6 +115,24 @@ export function layoutOf(processes: readonly ProcessId[], width: number, height:
       return { x: a.x + dx * along + dy * aside, y: a.y + dy * along - dx * aside };
     },
   };
+}
+
+/** A click is on all links that are at most this much further from it than the nearest. */
+const tolerance = 4;
+
+/** The links that a click can mean. There are several where links cross. */
+export function findLinksAt(layout: Layout, links: readonly Pair[], point: Point): readonly Pair[] {
+  const distances = links.map(([one, other]) => measureDistance(point, layout.at(one), layout.at(other)));
+  const least = Math.min(...distances);
+  return links.filter((_, i) => distances[i]! <= least + tolerance);
+}
+
+/** The distance from a point to the line between two others. */
+function measureDistance({ x, y }: Point, a: Point, b: Point): number {
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
+  const share = Math.max(0, Math.min(1, ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy)));
+  return Math.hypot(x - a.x - share * dx, y - a.y - share * dy);
 }
 
 /** All messages in flight. On each link, the next one to arrive comes first. */

@@ -5,17 +5,9 @@ import { isSameLink, type Pair } from "../play/wiring.ts";
 import type { Layout, Point } from "./geometry.ts";
 import type { Scene } from "./process.tsx";
 
-/** The links that are drawn. A link across a ring is drawn only while it is in use, or cut. */
-export function listShownLinks(scene: Scene): readonly Pair[] {
-  const { shape, links, arrows } = scene.wiring;
-  if (shape !== "ring") return links;
-  const used = [...arrows, ...scene.flying.map(({ from, to }): Pair => [from, to])];
-  return links.filter(
-    (link) =>
-      used.some((pair) => isSameLink(pair, link)) ||
-      listCutDirections(link, scene).length > 0 ||
-      findTie(link, scene) !== "",
-  );
+/** Whether a link across a ring carries nothing now. It is drawn faintly. */
+function isIdle(pair: Pair, scene: Scene): boolean {
+  return findTie(pair, scene) === "" && !scene.flying.some(({ from, to }) => isSameLink([from, to], pair));
 }
 
 /** The directions of a link in which messages are lost. */
@@ -50,7 +42,8 @@ export function Link({ pair, scene, layout }: LinkProps): JSX.Element {
     );
   }
   const arrows = scene.wiring.arrows.filter((arrow) => isSameLink(arrow, pair));
-  const kind = arrows.length > 0 ? "round" : scene.wiring.shape === "ring" ? "across" : findTie(pair, scene);
+  const across = `across ${isIdle(pair, scene) ? "idle" : ""}`;
+  const kind = arrows.length > 0 ? "round" : scene.wiring.shape === "ring" ? across : findTie(pair, scene);
   return (
     <g>
       <path class={`link ${kind}`} d={d} />
