@@ -241,6 +241,7 @@ async function lookAtCourse() {
   if (frames.length !== 3) throw new Error(`it has ${frames.length} clusters`);
   for (const frame of frames) {
     await frame.scrollIntoViewIfNeeded();
+    await frame.contentFrame().getByRole("button", { name: "Let it run" }).click();
     await frame.contentFrame().getByRole("button", { name: "Stop the leader" }).click();
     await frame.contentFrame().getByRole("heading", { name: "Nobody leads." }).waitFor();
   }

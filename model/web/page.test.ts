@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import axe from "axe-core";
-import { type Browser, type BrowserContextOptions, chromium as driver, type Page } from "playwright-core";
+import { type Browser, type BrowserContextOptions, chromium as driver, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { chromium, chromiumOptions } from "../../impl/hosts/test/runtimes/runtimes.ts";
 import { isRecording } from "../catalogue/test/recording.ts";
@@ -63,18 +63,31 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await says(page, /^Process \d leads\.$/);
   });
 
-  test("A cluster in a frame runs only while it is on the screen, and the reader can stop its leader", async () => {
+  test("A cluster in a frame waits for the reader, has the theme of the manual, and runs only on the screen", async () => {
     const folder = mkdtempSync(join(tmpdir(), "interregnum-frames-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const frame = `<iframe src="${pathToFileURL(built).href}index.html#embedded/chang-roberts/5" width="600" height="460"></iframe>`;
     writeFileSync(join(folder, "index.html"), `<h1>Two rings</h1>${frame}<p style="height: 200vh"></p>${frame}`);
     const page = await opened("", { reducedMotion: "no-preference" }, folder);
     const [upper, lower] = [page.locator("iframe").first(), page.locator("iframe").last()];
+    const start = (frame: typeof upper): Locator => frame.contentFrame().getByRole("button", { name: "Let it run" });
+    // This click does not scroll to the frame.
+    await start(lower).dispatchEvent("click");
+    await start(upper).click();
     await upper.contentFrame().getByRole("button", { name: "Stop the leader" }).click();
     await upper.contentFrame().getByText("Process 5 is stopped").waitFor();
     expect(await lower.contentFrame().getByRole("heading").textContent()).toBe("Nobody leads.");
     await lower.scrollIntoViewIfNeeded();
     await lower.contentFrame().getByRole("heading", { name: "Process 5 leads." }).waitFor();
+
+    const readColour = (): Promise<string> =>
+      lower
+        .contentFrame()
+        .locator("main")
+        .evaluate((main) => main.ownerDocument.defaultView!.getComputedStyle(main).backgroundColor);
+    expect(await readColour()).toBe("rgb(255, 255, 255)");
+    await page.evaluate('localStorage.setItem("tsd-theme", "dark")');
+    await expect.poll(readColour, { timeout: 30_000 }).toBe("rgb(20, 23, 27)");
   });
 
   test("The start page loads no other script", async () => {

@@ -1,4 +1,4 @@
-/** An election in a guide of the manual, which shows this view in a frame. The reader stops its leaders. */
+/** An election in a guide of the manual, which shows this view in a frame. The reader starts it, and stops its leaders. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { leadersIn } from "../play/ordinary.ts";
@@ -15,7 +15,7 @@ export function Embedded({ algorithm, nodes }: { readonly algorithm: string; rea
     if (leader !== undefined) setFilm((now) => act(now, { type: "crash", process: leader }));
   };
   return (
-    <Framed film={film} advance={goForward} onChange={setFilm}>
+    <Framed film={film} advance={goForward} onChange={setFilm} waits>
       <Legend messages={kinds} isInRing={film.rules.wiring.shape === "ring"} />
       <div class="row actions">
         <button type="button" class="compact danger" aria-disabled={leader === undefined} onClick={stopLeader}>
