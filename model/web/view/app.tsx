@@ -13,6 +13,7 @@ import { Museum } from "./museum.tsx";
 import { loadMuseum } from "./museum-data.ts";
 import { Play } from "./play.tsx";
 import { useOwnFile } from "./use-own-file.ts";
+import { useKeptFocus } from "./use-place.ts";
 import { findView, type View } from "./views.ts";
 import { Watch } from "./watch.tsx";
 
@@ -48,6 +49,7 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
     return () => removeEventListener("hashchange", onAddress);
   }, []);
   useLayoutEffect(() => scrollTo(0, scrolled.get(view?.name ?? "") ?? 0), [visit]);
+  useKeptFocus();
   const ownProblem = useOwnFile(thrown);
   /** Opens another run. The browser's Back returns to the one before. */
   const openRun = (opened: Opened): void => {

@@ -36,9 +36,10 @@ export function CrisisMap(): JSX.Element {
         </p>
       </div>
       <div class="card">
-        <div class="legend">
+        <details class="legend" open={matchMedia("(min-width: 701px)").matches}>
+          <summary>What the words mean</summary>
           <Legend marks={cells.flatMap(({ marks }) => marks)} />
-        </div>
+        </details>
         <label class="setting large one-fault">
           Fault:{" "}
           <select value={chosen} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>

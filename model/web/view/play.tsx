@@ -46,6 +46,7 @@ import { SettingSentence } from "./setting.tsx";
 import { Controls, Stage, Tabs } from "./stage.tsx";
 import { States } from "./states.tsx";
 import { useKeys } from "./use-keys.ts";
+import { showStage } from "./use-place.ts";
 import { useSearch } from "./use-search.ts";
 import type { About } from "./views.ts";
 
@@ -105,6 +106,7 @@ export function Play({ run, claim, isSought, tour, about, onRun, onOpen, onProbl
   /** Plays steps one by one, so that the user can follow them. With reduced motion, goes to the last one at once. */
   const walk = (to: Run, from: number, shown: string | null): void => {
     if (to.at === from) return;
+    showStage();
     setHint(null);
     const isAtOnce = prefersStillness();
     paceMs.current = stepMsFor(to.at - from);

@@ -18,6 +18,7 @@ import { Controls, Stage, Tabs } from "./stage.tsx";
 import { States } from "./states.tsx";
 import { Timeline } from "./timeline.tsx";
 import { useKeys } from "./use-keys.ts";
+import { showStage } from "./use-place.ts";
 import { usualBeatMs, WatchedCluster } from "./watched-cluster.tsx";
 
 interface WatchProps {
@@ -180,6 +181,7 @@ export function Watch({ algorithm, nodes, onShow }: WatchProps): JSX.Element {
               frame={frame}
               onAct={(all) => {
                 for (const what of all) perform(what);
+                showStage();
                 setRunning(true);
               }}
             />
