@@ -9,6 +9,7 @@ import { drawMajorities } from "./invariants/majorities.ts";
 import { writeMuseum } from "./invariants/museum.ts";
 import { writeOverview } from "./invariants/overview.ts";
 import { gatherSubject } from "./invariants/subjects.ts";
+import { writeChanges } from "./invariants/teaching.ts";
 import { gatherVoters } from "./invariants/voters.ts";
 import { rowsInOrder } from "./order.ts";
 
@@ -31,19 +32,21 @@ export async function gatherPage(
   return gatherSubject(row, counterexamples);
 }
 
-/** The pages and their pictures, by their paths in `docs`. */
+/** The pages, their pictures and the changes that they play, by their paths in `docs`. */
 export async function makePages(
   gather: (page: string) => Promise<Subject> = gatherPage,
 ): Promise<ReadonlyMap<string, string>> {
   const all: Subject[] = [];
   for (const { id, algorithm } of rowsInOrder) if (id === algorithm) all.push(await gather(id));
+  const subjects = [...all, await gather("fencing"), await gather("voters")];
   const invariants = new Map([
     ["README.md", writeOverview(all)],
     ["majorities.svg", drawMajorities()],
     ["museum.md", writeMuseum()],
-    ...[...all, await gather("fencing"), await gather("voters")].flatMap((subject) => [...writePage(subject)]),
+    ...subjects.flatMap((subject) => [...writePage(subject)]),
   ]);
   return new Map([
+    ["../model/museum/changes.jsonl", writeChanges(subjects)],
     ...[...invariants].map(([file, text]) => [`invariants/${file}`, text] as const),
     ...[...(await writeCommandPages())].map(([file, text]) => [`reference/commands/${file}`, text] as const),
   ]);

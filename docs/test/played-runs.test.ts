@@ -4,9 +4,10 @@ import { expect, test } from "vitest";
 import { contents, files } from "../../.ci/test/sources.ts";
 import { open } from "../../model/web/play/address.ts";
 
+// `model/web/test/changes.test.ts` plays the runs of changed reducers.
 const pages = files
   .filter((file) => /^(README|docs\/.*)\.md$/.test(file))
-  .map((file) => ({ file, addresses: contents.get(file)!.match(/(?<=^<!-- play: )\S+/gm) ?? [] }))
+  .map((file) => ({ file, addresses: contents.get(file)!.match(/(?<=^<!-- play: )(?!change\/)\S+/gm) ?? [] }))
   .filter(({ addresses }) => addresses.length > 0);
 
 test("The guides and the pages of algorithms and invariants have such links", () => {

@@ -63,7 +63,8 @@ export async function compile(
   };
 }
 
-function findReducer(algorithm: string): readonly [file: string, exported: string] {
+/** The file that exports the reducer of an algorithm, and the name of that export. */
+export function findReducer(algorithm: string): readonly [file: string, exported: string] {
   if (algorithm === "fencing") return ["model/catalogue/fencing/counter.ts", "counterOverRaft"];
   if (algorithm === "voters") return ["model/catalogue/voters/rollout.ts", "rollout"];
   return [subjects[algorithm as keyof typeof subjects][0]!, registry[algorithm]!.exported.protocol];

@@ -6,15 +6,26 @@ import { catalogue, type Entry, type Row } from "../../../model/catalogue/index.
 import { isClaimedIn } from "../../../model/checker/explore/tested.ts";
 import { configurationsOf } from "../../../model/checker/index.ts";
 import { scenarioInWords } from "../../../model/cli/options/scenario.ts";
+import type { PlayedChange } from "../../../model/museum/change.ts";
 import { difference, exhibits, modelOf, sourcesOf } from "../../../model/museum/index.ts";
-import { patched } from "../../../model/museum/patch.ts";
+import { patched, type Replacement } from "../../../model/museum/patch.ts";
 import { listQuotedNames } from "../../../model/output/pages/reason.ts";
-import type { Break, Teaching } from "../../../model/output/pages/subject.ts";
+import type { Break, Subject, Teaching } from "../../../model/output/pages/subject.ts";
+import { plainName } from "../../../model/output/text/words.ts";
 import type { Claim } from "../../../spec/claim.ts";
+import { addressOfChange } from "../violation-address.ts";
 import type { Counterexamples } from "./counterexamples.ts";
 import { findExercise } from "./exercise.ts";
 import type { Change, Edit, Lessons } from "./lessons/lesson.ts";
-import { compile, type Declaration, findExcerpt, readSource, unindent, writeExcerpt } from "./reducer-source.ts";
+import {
+  compile,
+  type Declaration,
+  findExcerpt,
+  findReducer,
+  readSource,
+  unindent,
+  writeExcerpt,
+} from "./reducer-source.ts";
 
 /** What the lessons of a row need. */
 export interface Material {
@@ -54,12 +65,30 @@ export async function gatherTeaching(claim: Claim, material: Material): Promise<
 interface Mutant {
   readonly file: string;
   readonly text: string;
+  /** What turns the file into that text. */
+  readonly bug: readonly Replacement[];
   readonly entry: Entry;
+  /** The id of the catalogue's entry that has its model. */
+  readonly origin: string;
 }
 
-async function gatherBreak({ name }: Claim, change: Change, material: Material): Promise<Break> {
+/** A break with what the explorer needs to play it. */
+interface PlayedBreak extends Break {
+  readonly played: PlayedChange;
+}
+
+/** The content of `model/museum/changes.jsonl`: the changes of these pages. */
+export function writeChanges(subjects: readonly Subject[]): string {
+  const claims = subjects.flatMap((subject) => [subject, ...(subject.variants ?? [])]).flatMap((one) => one.claims);
+  const breaks = claims.flatMap(({ teaching }) => (teaching?.broken as PlayedBreak | undefined) ?? []);
+  // A variant can share a claim with its page.
+  return [...new Set(breaks.map(({ played }) => `${JSON.stringify(played)}\n`))].join("");
+}
+
+async function gatherBreak({ name }: Claim, change: Change, material: Material): Promise<PlayedBreak> {
   const { row, declarations, counterexamples } = material;
-  const { file, text, entry } = "exhibit" in change ? readExhibit(change.exhibit) : applyEdit(change, material);
+  const { file, text, bug, entry, origin } =
+    "exhibit" in change ? readExhibit(change.exhibit) : applyEdit(change, material);
   const { model, scenario, parameters = model.parameters } = entry;
   const claim = model.claims.find((one) => one.name === name);
   const configurations = configurationsOf(model, scenario.nodes, parameters ?? null);
@@ -82,11 +111,27 @@ async function gatherBreak({ name }: Claim, change: Change, material: Material):
     .filter(([key, value]) => !isDeepStrictEqual(value, usual[key]))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`);
   const trace = counterexamples.find(changed, claim);
+  const conditions = scenarioInWords(scenario).join("; ");
+  const [exportedBy, exported] = findReducer(row.algorithm);
+  const played = {
+    name: `${plainName(row.id)}.${plainName(name)}`,
+    title: change.suppose,
+    story: change.story,
+    conditions: [conditions, ...(settings.length === 0 ? [] : [`with ${settings.join(", ")}`])].join("; "),
+    entry: origin,
+    claim: name,
+    file,
+    bug,
+    exportedBy,
+    protocol: exported,
+  };
   return {
+    address: `change/${played.name}`,
+    played: { ...played, address: addressOfChange(played, { protocol, scenario, trace }) },
     suppose: change.suppose,
     story: change.story,
     diff: writeDiff(own, text, 0),
-    conditions: scenarioInWords(scenario).join("; "),
+    conditions,
     settings,
     trace,
     exercise: findExercise(row.algorithm, { before: own, after: text, entry, claim: name, trace }),
@@ -109,13 +154,17 @@ function readExhibit(name: string): Mutant {
   const { algorithm, file } = place;
   const model = modelOf(place);
   const entry = { id: name, title: name, algorithm, row: null, crisis: null, model, scenario, parameters, symmetry };
-  return { file, text: sourcesOf(exhibit).buggy, entry };
+  const origin = catalogue.find((one) => one.algorithm === algorithm && one.model.protocol === model.protocol)!.id;
+  return { file, text: sourcesOf(exhibit).buggy, bug: exhibit.bug, entry, origin };
 }
 
 function applyEdit(edit: Edit, { declarations, findEntry: find = findEntry }: Material): Mutant {
   const { file, text } = findExcerpt(declarations, [edit.in]);
   const changed = patched(text, [edit.replace], edit.in);
-  return { file, text: patched(readSource(file), [[text, changed]], file), entry: find(edit) };
+  const own = readSource(file);
+  const isUnique = own.split(edit.replace[0]).length === 2;
+  const bug = [isUnique ? edit.replace : ([text, changed] as const)];
+  return { file, text: patched(own, bug, file), bug, entry: find(edit), origin: edit.entry };
 }
 
 /** The entry of an edit, with the unchanged reducer. It has no reductions, since the edit may break their premises. */

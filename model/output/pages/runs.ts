@@ -16,7 +16,7 @@ const mostSteps = 300;
 
 /** Markdown: a change of the reducer, and the run that follows. */
 export function writeBreak(
-  { suppose, story, diff, conditions, settings, trace, exercise }: Break,
+  { suppose, story, diff, conditions, settings, trace, address, exercise }: Break,
   show: ShowRun,
 ): readonly string[] {
   const given = settings.length === 0 ? "" : `; with ${settings.map(writeCode).join(", ")}`;
@@ -27,6 +27,7 @@ export function writeBreak(
     ...show(trace, "A run of the changed reducer", [
       `Conditions: ${escapeText(conditions)}${given}.${describeEnd(trace)}`,
     ]),
+    ...(address === undefined ? [] : [writePlayComment(address)]),
     ...(exercise === undefined ? [] : [writeBlock("sh", exercise.commands.join("\n"))]),
   ];
 }

@@ -81,6 +81,8 @@ export interface Break {
   /** The parameters in which the run differs from the page, as `name=value`. */
   readonly settings: readonly string[];
   readonly trace: Trace;
+  /** Where the explorer plays it. */
+  readonly address?: string;
   readonly exercise?: Exercise | undefined;
 }
 

@@ -4,7 +4,7 @@ import { canonical, type ProcessSnapshot, type Snapshot } from "../../checker/in
 import { type Names, namesIn } from "../../output/text/names.ts";
 import { headingOf, inWords } from "../../output/text/values.ts";
 import { counted, listed } from "../../output/text/words.ts";
-import { snapshotAt } from "./moves.ts";
+import { choicesAt, snapshotAt } from "./moves.ts";
 import { type Run, traceIn } from "./run.ts";
 import { tellAction } from "./words.ts";
 
@@ -29,13 +29,30 @@ export function tellDifference(buggy: Run, fixed: Run, step: number): string {
   return `The two runs first differ ${when}. ${withBug} With the fix, it ${tell(right!, wrong!, process)}.`;
 }
 
+/** For a loop that the fixed code can take too: the first step for which it has further outcomes; `null` if there is none. */
+export function tellWayOut(buggy: Run, fixed: Run): string | null {
+  const countOutcomes = ({ game, places }: Run, step: number): number => {
+    const { place, taken } = places[step]!.from!;
+    const choice = choicesAt(game.simulation, place).find(
+      ({ action }) => canonical(action) === canonical(taken.action),
+    );
+    return choice!.outcomes.length;
+  };
+  const steps = [...buggy.places.keys()].slice((buggy.loopFrom ?? 0) + 1);
+  const step = steps.find((one) => countOutcomes(fixed, one) > countOutcomes(buggy, one));
+  if (step === undefined) return null;
+  const event = tellAction(buggy.places[step]!.from!.taken.action, namesIn(traceIn(buggy)));
+  const withBug = `With the bug, its timers can then be set in ${counted(countOutcomes(buggy, step), "way")}.`;
+  return `In step ${step}, ${event}. ${withBug} With the fix, there are ${countOutcomes(fixed, step)}, and chance decides.`;
+}
+
 /** What a process does in one state, and not in the other. */
 function listDeeds(own: Snapshot, other: Snapshot, process: number, names: Names): readonly string[] {
   const [is, would] = [own, other].map(({ processes }) => processes.find((one) => one.process === process)!);
   const leads = ({ leadership }: ProcessSnapshot): boolean => leadership.leader === process;
   if (leads(is!) !== leads(would!)) return [leads(is!) ? "leads" : "does not lead"];
   const deeds = [...describeFields(is!, would!), ...describeMessages(own, other, process, names)];
-  return deeds.length > 0 ? deeds : describeTimers(is!, would!);
+  return deeds.length > 0 ? deeds : [...describeTimers(is!, would!), ...describeLeadership(is!, would!, names)];
 }
 
 function describeFields(is: ProcessSnapshot, would: ProcessSnapshot): readonly string[] {
@@ -91,4 +108,12 @@ function describeTimers({ timers }: ProcessSnapshot, { timers: others }: Process
     if (ticks === undefined) return `has no timer “${name}”`;
     return ticks === null ? `has set the timer “${name}”` : `has ${counted(ticks, "tick")} left on the timer “${name}”`;
   });
+}
+
+/** The same state can give another answer to who leads. */
+function describeLeadership(is: ProcessSnapshot, would: ProcessSnapshot, names: Names): readonly string[] {
+  const { leader, epoch } = is.leadership;
+  if (leader !== would.leadership.leader)
+    return [`names ${leader === null ? "nobody" : names.whole(leader)} as the leader`];
+  return epoch === would.leadership.epoch ? [] : [`reports ${epoch === undefined ? "no epoch" : `epoch ${epoch}`}`];
 }

@@ -162,23 +162,26 @@ export function scenarioWith({ faults: names, nodes, changes = {} }: Setting): S
 }
 
 /**
- * Adds algorithms that can be played: a user's own protocol, or a reducer with a bug.
+ * Adds algorithms that can be played: a user's own protocol, or reducers with a bug.
  *
  * @remarks
- * A worker needs them as well. So each script with algorithms is a function in the global object, and its text becomes
- * a part of the worker's script.
+ * A worker needs them as well. So each script with algorithms is a function, and its text becomes a part of the
+ * worker's script.
  */
 export function addAlgorithms(): void {
-  for (const script of additions()) Object.assign(algorithms, script(algorithms));
+  for (const addition of additions()) Object.assign(algorithms, addition(algorithms));
 }
 
 /** Makes algorithms, possibly from the known ones. */
-type Addition = (known: Readonly<Record<string, PlayedAlgorithm>>) => Record<string, PlayedAlgorithm>;
+export type Addition = (known: Readonly<Record<string, PlayedAlgorithm>>) => Record<string, PlayedAlgorithm>;
 
 /** The functions that make algorithms, from the scripts that were loaded. */
 export function additions(): readonly Addition[] {
-  const all = self as unknown as Partial<Record<string, Addition>>;
-  return ["interregnumOwn", "interregnumMuseum"].flatMap((name) => all[name] ?? []);
+  const { interregnumOwn, interregnumAdditions = [] } = self as unknown as {
+    readonly interregnumOwn?: Addition;
+    readonly interregnumAdditions?: readonly Addition[];
+  };
+  return interregnumOwn === undefined ? interregnumAdditions : [interregnumOwn, ...interregnumAdditions];
 }
 
 /** A model with its claims about states and steps, and the common claims about the number of leaders. */

@@ -7,12 +7,12 @@ import type { Exhibit } from "../../museum/index.ts";
 import { nameClaim } from "../../output/text/claims.ts";
 import { counted } from "../../output/text/words.ts";
 import { codesOf, type Opened, open, placesOf } from "./address.ts";
-import { tellDifference } from "./difference.ts";
+import { tellDifference, tellWayOut } from "./difference.ts";
 import { endCell, type Showing } from "./ending.ts";
 import { versionsOf } from "./exhibited.ts";
 import { type Game, gameOf } from "./game.ts";
 import { choicesAt, type Move, snapshotAt } from "./moves.ts";
-import type { Run, Tour } from "./run.ts";
+import type { Ending, Run } from "./run.ts";
 
 /** An entry of `tours.json`. */
 export interface Recorded {
@@ -39,12 +39,12 @@ export function openCell({ address, loopFrom }: Recorded, showing: Showing): Ope
 
 /** Opens an exhibit at its start. The mended version takes the same steps, as far as it can. */
 export function openExhibit(
-  { name, claim, story }: Pick<Exhibit, "name" | "claim" | "story">,
+  { path, claim, story }: Pick<Exhibit, "claim" | "story"> & { readonly path: string },
   recorded: Recorded,
   isBuggy: boolean,
 ): Opened {
   const { run: buggy, problem } = open(recorded.address);
-  const game = gameOf({ ...buggy.game.setting, algorithm: versionsOf(name).mended });
+  const game = gameOf({ ...buggy.game.setting, algorithm: versionsOf(path).mended });
   const mended: Run = { game, places: retakeSteps(buggy, game), begun: 0, at: 0 };
   const describe = ({ game: { simulation }, places }: Run, step: number): string => {
     const place = places[step];
@@ -53,24 +53,31 @@ export function openExhibit(
   const marked = buggy.places.findIndex((_, step) => describe(buggy, step) !== describe(mended, step));
   const violated = game.simulation.claims.find((one) => one.name === claim)!;
   const quoted = `“${nameClaim(violated)}”`;
-  const ending: Tour["ending"] = isBuggy
-    ? {
-        mood: "two",
-        title: `The bug violates ${quoted}.`,
-        text: `The claim: ${violated.words}`,
-        why: story[0]!,
-      }
-    : {
-        mood: "calm",
-        title: `With the fix, this run satisfies ${quoted}.`,
-        text:
-          mended.places.length === buggy.places.length
-            ? `These are the same ${counted(buggy.places.length - 1, "step")}, with a different result.`
-            : `Step ${mended.places.length} of the run with the bug cannot happen any more.`,
-        why: tellDifference(buggy, mended, marked),
-      };
-  const run = isBuggy ? { ...buggy, begun: 0, at: 0, loopFrom: recorded.loopFrom ?? undefined } : mended;
+  const ending: Ending = isBuggy
+    ? { mood: "two", title: `The bug violates ${quoted}.`, text: `The claim: ${violated.words}`, why: story[0]! }
+    : endFixed(buggy, mended, marked, quoted);
+  const run = isBuggy ? { ...buggy, begun: 0, at: 0, loopFrom: recorded.loopFrom ?? buggy.loopFrom } : mended;
   return { run, claim, problem, tour: { places: run.places, ending, marked } };
+}
+
+/** @param marked - the first step at which the runs differ, or -1 */
+function endFixed(buggy: Run, mended: Run, marked: number, claim: string): Ending {
+  const steps = counted(buggy.places.length - 1, "step");
+  if (marked === -1) {
+    const title = "With the fix, these steps need not repeat.";
+    const why = tellWayOut(buggy, mended) ?? "The fix changes no state of this run.";
+    return { mood: "calm", title, text: `The fixed code can take the same ${steps}, and others.`, why };
+  }
+  const text =
+    mended.places.length === buggy.places.length
+      ? `These are the same ${steps}, with a different result.`
+      : `Step ${mended.places.length} of the run with the bug cannot happen any more.`;
+  return {
+    mood: "calm",
+    title: `With the fix, this run satisfies ${claim}.`,
+    text,
+    why: tellDifference(buggy, mended, marked),
+  };
 }
 
 /** The same steps in another game, up to the first that is impossible. A message may have another content. */

@@ -31,7 +31,7 @@ import type { Recorded } from "../play/tour.ts";
 /** The shortest run with the bug of an exhibit. */
 export function findExhibitRun(exhibit: Exhibit): Recorded {
   const { name, scenario, parameters, symmetry = false, claim } = exhibit;
-  const algorithm = versionsOf(name).buggy;
+  const algorithm = versionsOf(`museum/${name}`).buggy;
   const extras = { ...(parameters === undefined ? {} : { parameters }), ...(symmetry ? { symmetry } : {}) };
   const changes = { ...changesIn(scenario), bounds: scenario.bounds, ...extras };
   const { trace } = verdictOf(

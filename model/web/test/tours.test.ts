@@ -2,7 +2,6 @@
 /** Opens every cell of the map and every exhibit as the page does, and checks how its run ends. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { runInThisContext } from "node:vm";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isLiveness } from "../../../spec/claim.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
@@ -19,13 +18,14 @@ import { type Exhibit, playedExhibits } from "../../museum/index.ts";
 import { nameAmong } from "../../output/text/claims.ts";
 import { codesOf, placesOf } from "../play/address.ts";
 import type { Showing } from "../play/ending.ts";
-import { algorithms, gameOf } from "../play/game.ts";
+import { gameOf } from "../play/game.ts";
 import { choicesAt, snapshotAt } from "../play/moves.ts";
 import { leadersIn } from "../play/ordinary.ts";
 import { type Run, traceIn } from "../play/run.ts";
 import { listShowings, openCell, openExhibit, type Recorded } from "../play/tour.ts";
 import { isFault } from "../play/why.ts";
 import { awaitFollowers, findCellRuns, findExhibitRun, isOneWithoutRequests } from "./find-tours.ts";
+import { loadBuilt, unloadBuilt } from "./scripts.ts";
 
 const file = fileURLToPath(new URL("../play/tours.json", import.meta.url));
 const recorded: Readonly<Record<string, Recorded>> = JSON.parse(readFileSync(file, "utf8"));
@@ -198,7 +198,9 @@ describe("A cell opens a run that ends as it promises", () => {
 });
 
 function expectExhibit(exhibit: Exhibit, given: Recorded): void {
-  const [buggy, mended] = [true, false].map((isBuggy) => openExhibit(exhibit, given, isBuggy));
+  const [buggy, mended] = [true, false].map((isBuggy) =>
+    openExhibit({ ...exhibit, path: `museum/${exhibit.name}` }, given, isBuggy),
+  );
   const { run, tour, problem } = buggy!;
   expect([problem, run.places.length - 1]).toEqual([null, exhibit.steps]);
   expect(tour!.ending).toMatchObject({
@@ -218,13 +220,8 @@ function expectExhibit(exhibit: Exhibit, given: Recorded): void {
 }
 
 describe("An exhibit ends with its violation and the reason, and the same steps are harmless when it is mended", () => {
-  // The reducers with bugs, as the build has bundled them for the page.
-  const script = readFileSync(new URL("../../../dist/page/museum.js", import.meta.url), "utf8");
-  const added = runInThisContext(`(() => {${script}; return interregnumMuseum})()`)(algorithms);
-  beforeAll(() => void Object.assign(algorithms, added));
-  afterAll(() => {
-    for (const name of Object.keys(added)) delete algorithms[name];
-  });
+  beforeAll(() => void loadBuilt("museum.js"));
+  afterAll(unloadBuilt);
 
   test.each(playedExhibits.map((exhibit) => [exhibit.name, exhibit] as const))("%s", (name, exhibit) => {
     expectRun(

@@ -10,7 +10,7 @@ import { Front } from "./front.tsx";
 import { Help } from "./help.tsx";
 import { CrisisMap } from "./map.tsx";
 import { Museum } from "./museum.tsx";
-import { loadMuseum } from "./museum-data.ts";
+import { listScripts, loadExhibits } from "./museum-data.ts";
 import { Play } from "./play.tsx";
 import { useOwnFile } from "./use-own-file.ts";
 import { useKeptFocus } from "./use-place.ts";
@@ -36,12 +36,14 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
       if (to === address.current) return;
       if (address.current === "map" || address.current === "museum") scrolled.set(address.current, scrollY);
       address.current = to;
-      const show = (): void => {
-        if (address.current === to) setShown({ view: findView(to), visit: ++visits });
+      const show = (found: View): void => {
+        if (address.current === to) setShown({ view: found, visit: ++visits });
       };
-      // The reducers of the museum exist only after its script was loaded.
-      if (/^(watch\/)?museum[-/]/.test(to)) loadMuseum().then(show, show);
-      else show();
+      // The reducers with bugs exist only after their script was loaded.
+      loadExhibits(listScripts(to)).then(
+        () => show(findView(to)),
+        () => show({ name: "missing", problem: describeMissing(to) }),
+      );
     };
     history.scrollRestoration = "manual";
     onAddress();
@@ -113,6 +115,16 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
         {view.name === "watch" && <Watch algorithm={view.algorithm} nodes={view.nodes} onShow={openRun} />}
         {view.name === "map" && <CrisisMap />}
         {view.name === "museum" && <Museum />}
+        {view.name === "missing" && (
+          <main class="intro">
+            <h1>This cannot be shown</h1>
+            <p>
+              <button type="button" onClick={() => location.reload()}>
+                Try again
+              </button>
+            </p>
+          </main>
+        )}
         {view.name === "help" && <Help />}
         {view.name === "play" && (
           <Play
@@ -159,6 +171,13 @@ function Guard({ children }: { readonly children: ComponentChildren }): JSX.Elem
       </pre>
     </main>
   );
+}
+
+function describeMissing(address: string): string {
+  const [script] = listScripts(address).slice(-1);
+  const hint =
+    script === "museum.js" ? "" : " Check the address. Only the site of the manual has the changes of its pages.";
+  return `${script} could not be loaded.${hint}`;
 }
 
 function addressNow(): string {

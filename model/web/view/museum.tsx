@@ -1,33 +1,20 @@
 /** The museum: bugs from released systems and from papers. */
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { DiffLine } from "../../museum/index.ts";
 import { algorithms } from "../play/game.ts";
 import { shortTitleOf } from "../play/words.ts";
-import { exhibitsNow, loadMuseum, type ShownExhibit } from "./museum-data.ts";
+import { listExhibits, type ShownExhibit } from "./museum-data.ts";
+import { Prose } from "./prose.tsx";
 import { families } from "./setting.tsx";
 
 /** The filter, which is still there when the user comes back from an exhibit. */
 let lastWanted = "";
 
 export function Museum(): JSX.Element {
-  const [problem, setProblem] = useState<string | null>(null);
-  const [exhibits, setExhibits] = useState(exhibitsNow());
   const [wanted, setWanted] = useState(lastWanted);
   lastWanted = wanted;
-  useEffect(() => {
-    loadMuseum().then(
-      () => setExhibits(exhibitsNow()),
-      ({ message }: Error) => setProblem(message),
-    );
-  }, []);
-  const found = (exhibits ?? []).filter(({ title, of, claim, seen, story }) => {
-    const text = [title, shortTitleOf(of), claim, ...story, ...seen.map(({ system }) => system)].join(" ");
-    return wanted
-      .toLowerCase()
-      .split(" ")
-      .every((word) => text.toLowerCase().includes(word));
-  });
+  const found = listExhibits().filter((exhibit) => exhibit.of !== undefined && hasWords(exhibit, wanted));
   return (
     <main>
       <div class="intro row between">
@@ -39,25 +26,22 @@ export function Museum(): JSX.Element {
           type="search"
           aria-label="Filter"
           value={wanted}
-          placeholder="Filter: etcd, disk, lease"
+          placeholder="Filter, such as: etcd disk"
           onInput={({ currentTarget }) => setWanted(currentTarget.value)}
         />
       </div>
-      {problem !== null && <p role="alert">{problem}</p>}
-      {problem === null && found.length === 0 && (
-        <p class="rule">{exhibits === null ? "Loading…" : "No exhibit has all of these words."}</p>
-      )}
+      {found.length === 0 && <p class="rule">No exhibit has all of these words.</p>}
       {Object.entries(families).map(([family, title]) => {
-        const own = found.filter(({ of }) => algorithms[of]!.family === family);
+        const own = found.filter(({ of }) => algorithms[of!]!.family === family);
         return own.length === 0 ? null : (
           <section key={family} class="room">
             <h2>{title}</h2>
             <ul class="exhibits">
               {own.map((exhibit) => (
-                <li key={exhibit.name}>
-                  <a class="card" href={`#museum/${exhibit.name}`}>
+                <li key={exhibit.path}>
+                  <a class="card" href={`#${exhibit.path}`}>
                     <strong>{exhibit.title}</strong>
-                    <span class="faint">{`${shortTitleOf(exhibit.of)}. ${describeSources(exhibit)}`}</span>
+                    <span class="faint">{`${shortTitleOf(exhibit.of!)}. ${describeSources(exhibit)}`}</span>
                   </a>
                 </li>
               ))}
@@ -67,6 +51,15 @@ export function Museum(): JSX.Element {
       })}
     </main>
   );
+}
+
+/** Whether an exhibit has all words of a filter. Spaces and commas separate them. */
+function hasWords({ title, of, claim, seen, story }: ShownExhibit, filter: string): boolean {
+  const text = [title, shortTitleOf(of!), claim, ...story, ...seen.map(({ system }) => system)].join(" ").toLowerCase();
+  return filter
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .every((word) => text.includes(word));
 }
 
 function describeSources({ seen }: ShownExhibit): string {
@@ -93,30 +86,32 @@ interface ExhibitCardProps {
 
 /** The story of an exhibit, and the lines that cause the bug. */
 export function ExhibitCard({ exhibit, isBuggy, isExplained }: ExhibitCardProps): JSX.Element {
-  const { name, story, seen, lines, file } = exhibit;
+  const { path, story, seen, lines, file } = exhibit;
   const indent = Math.min(...lines.filter(({ text }) => text.trim() !== "").map(({ text }) => text.search(/\S/)));
   return (
     <section class="card bug" aria-label="The bug">
       <div class="row between">
         <div class="tabs">
-          <a href={`#museum/${name}`} aria-current={isBuggy ? "page" : undefined}>
+          <a href={`#${path}`} aria-current={isBuggy ? "page" : undefined}>
             With the bug
           </a>
-          <a href={`#museum/${name}/fixed`} aria-current={isBuggy ? undefined : "page"}>
+          <a href={`#${path}/fixed`} aria-current={isBuggy ? undefined : "page"}>
             Fixed
           </a>
         </div>
         <span class="faint">{file}</span>
       </div>
-      <pre class="diff">
+      <pre class={`diff ${isBuggy ? "signed" : ""}`}>
         {lines
-          .filter(({ kind }) => kind !== (isBuggy ? "removed" : "added"))
+          .filter(({ kind }) => isBuggy || kind !== "added")
           .map(({ kind, text }, i) => (
             <DiffRow key={i} kind={kind} text={text.slice(indent)} />
           ))}
       </pre>
       {story.slice(isExplained ? 1 : 0).map((paragraph) => (
-        <p key={paragraph}>{paragraph}</p>
+        <p key={paragraph}>
+          <Prose text={paragraph} />
+        </p>
       ))}
       <ul class="seen">
         {seen.map(({ system, reference, told }) => {

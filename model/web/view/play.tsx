@@ -40,6 +40,7 @@ import { Legend } from "./messages.tsx";
 import { ExhibitCard } from "./museum.tsx";
 import { exhibitOf } from "./museum-data.ts";
 import { PlayedCluster } from "./played-cluster.tsx";
+import { Prose } from "./prose.tsx";
 import { Reach, useReach } from "./reach.tsx";
 import { Result } from "./result.tsx";
 import { SettingSentence } from "./setting.tsx";
@@ -188,7 +189,10 @@ export function Play({ run, claim, isSought, tour, about, onRun, onOpen, onProbl
   return (
     <main class="fitted">
       <div class="intro">
-        <h1>{title ?? questionAbout(focused)}</h1>
+        <h1>{title === undefined ? questionAbout(focused) : <Prose text={title} />}</h1>
+        {shown?.exhibit.conditions !== undefined && (
+          <p class="rule">{`${shortTitleOf(algorithm)}. Conditions: ${shown.exhibit.conditions}.`}</p>
+        )}
         {shown === null && <SettingSentence game={game} onChange={set} />}
       </div>
       <div class={`board play ${shown === null ? "" : "exhibit"}`}>

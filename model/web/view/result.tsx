@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { reasonFor } from "../play/reasons.ts";
 import type { Ending } from "../play/run.ts";
 import type { Mood } from "../play/words.ts";
+import { Prose } from "./prose.tsx";
 
 interface ResultProps {
   /** Set at the last step of a prepared run. */
@@ -33,7 +34,9 @@ export function Result({
     return (
       <section class={`card result ${ending.mood}`} aria-labelledby="result">
         <h2 id="result">Why?</h2>
-        <p>{ending.why}</p>
+        <p>
+          <Prose text={ending.why} />
+        </p>
         {ending.inGeneral !== undefined && <InGeneral text={ending.inGeneral} />}
       </section>
     );

@@ -17,9 +17,9 @@ let lastId = 0;
 const known = new Map<string, Report>();
 const mostKnown = 200;
 
-/** The script of the checker, and those that add algorithms. The functions keep their names. */
+/** The script of the checker, and those that add algorithms. */
 function workerScript(): string {
-  return `${additions().join("\n")}\n(${interregnumChecker})();`;
+  return `self.interregnumAdditions = [${additions().join(",\n")}];\n(${interregnumChecker})();`;
 }
 
 /** Starts a new worker for the next question, so that it knows the scripts that were loaded since. */

@@ -24,7 +24,10 @@ export function useSearch(game: Game, claim: string | null, onMissing: (message:
   useEffect(() => {
     if (claim === null || report?.isDone !== true) return;
     const address = findIn(report, claim)?.address;
-    if (address !== undefined) return location.replace(`#${encodeURI(address)}`);
+    if (address !== undefined) {
+      location.replace(`#${encodeURI(address)}`);
+      return;
+    }
     const all = listClaims(game);
     const answer = answerFromStart({ here: null, start: report, isReached: false }, claim, ["violated", "holds"]);
     const command = commandFor(game, writeClaimOption(claim, all));

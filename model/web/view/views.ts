@@ -6,7 +6,7 @@ import { algorithms } from "../play/game.ts";
 import { type GivenRun, openGiven } from "../play/given.ts";
 import { listShowings, openCell, openExhibit, type Recorded } from "../play/tour.ts";
 import { prepareRules } from "../watch/cluster.ts";
-import { exhibitsNow } from "./museum-data.ts";
+import { listExhibits } from "./museum-data.ts";
 
 /** Inserted by the build: see `.scripts/page.js`. */
 declare const interregnumMap: MapOfCrises;
@@ -18,7 +18,7 @@ export const crisisMap: MapOfCrises = interregnumMap;
 /** The cell or the exhibit that a run belongs to. */
 export type About =
   | { readonly view: "map"; readonly cell: MapCell; readonly path: string; readonly showing: Showing }
-  | { readonly view: "museum" };
+  | { readonly view: "museum" | "change" };
 
 /** A cluster that runs by itself: in Watch, or alone in a frame of the manual. */
 interface ClusterView {
@@ -30,7 +30,7 @@ interface ClusterView {
 
 /** A view with its content. */
 export type View =
-  | { readonly name: "map" | "museum" | "help" | "front"; readonly problem: string | null }
+  | { readonly name: "map" | "museum" | "help" | "front" | "missing"; readonly problem: string | null }
   | ClusterView
   | ({ readonly name: "play"; readonly about?: About } & Opened);
 
@@ -48,7 +48,7 @@ export function findView(address: string): View {
 
 /** How many parts can follow the name of a view. */
 const mostParts: ReadonlyMap<string, number> = new Map(
-  Object.entries({ "": 2, watch: 2, embedded: 2, map: 3, museum: 2, help: 0, front: 0 }),
+  Object.entries({ "": 2, watch: 2, embedded: 2, map: 3, museum: 2, change: 2, help: 0, front: 0 }),
 );
 
 function findNearest(first: string, [name = "", second = "", third = ""]: readonly string[], address: string): View {
@@ -57,7 +57,7 @@ function findNearest(first: string, [name = "", second = "", third = ""]: readon
   if (first === "" || first === "watch") return findWatch(name, second);
   if (first === "embedded") return { ...findWatch(name, second), name: "embedded" };
   if (first === "map") return findCell(name, second, third);
-  if (first === "museum") return findExhibit(name, second);
+  if (first === "museum" || first === "change") return findExhibit(first, name, second);
   const given = address === "trace" ? (self as { interregnumTrace?: GivenRun }).interregnumTrace : undefined;
   return { name: "play", ...(given === undefined ? open(address) : openGiven(given)) };
 }
@@ -74,14 +74,17 @@ function findCell(algorithm: string, fault: string, wanted: string): View {
   return { name: "play", ...openCell(recorded, showing), about: { view: "map", cell, path, showing } };
 }
 
-function findExhibit(name: string, version: string): View {
-  const exhibit = exhibitsNow()?.find((one) => one.name === name);
-  if (exhibit === undefined) return { name: "museum", problem: `The museum has no exhibit “${name}”.` };
+function findExhibit(kind: "museum" | "change", name: string, version: string): View {
+  const nearest = kind === "museum" ? "museum" : "missing";
+  const exhibit = listExhibits().find(({ path }) => path === `${kind}/${name}`);
+  if (exhibit === undefined) {
+    return { name: nearest, problem: `There is no ${kind === "museum" ? "exhibit" : "change"} “${name}”.` };
+  }
   // Stored links have `mended`.
   if (!["", "fixed", "mended"].includes(version)) {
-    return { name: "museum", problem: describeUnknown("version", version, ["fixed"]) };
+    return { name: nearest, problem: describeUnknown("version", version, ["fixed"]) };
   }
-  return { name: "play", ...openExhibit(exhibit, exhibit.recorded, version === ""), about: { view: "museum" } };
+  return { name: "play", ...openExhibit(exhibit, exhibit.recorded, version === ""), about: { view: kind } };
 }
 
 function findWatch(name: string, size: string): ClusterView {
