@@ -309,6 +309,127 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await says(linked, "It has happened: this violates “one vote per term”");
   });
 
+  test("A copied address has the claim and the loop that the screen shows", async () => {
+    const linked = await opened("#raft/amnesia/3/?one-vote-per-term");
+    await says(linked, "It has happened: this violates");
+    await linked.keyboard.press("ArrowLeft");
+    await linked.keyboard.press("ArrowRight");
+    await says(await opened(new URL(linked.url()).hash), "It has happened: this violates “one vote per term”");
+    const page = await opened("#bully/missing-link/3");
+    await page.getByText("Is there always a leader again?").click();
+    await page.getByRole("listitem").filter({ hasText: "Eventually one leader stays" }).getByRole("button").click();
+    const loop = await page
+      .locator(".caption")
+      .getByText(/forever/)
+      .textContent();
+    await page.reload();
+    await says(page, loop!);
+    await says(page, "It has happened: this violates “eventually one leader stays”");
+  });
+
+  test("Play does not reassure where the map has a split brain", async () => {
+    const page = await opened("#record-lease/amnesia");
+    await says(page, "Not from here on, whatever happens next.");
+    await says(page, "From the start: yes, in 10 steps.");
+    expect(await page.locator(".reach .good").count()).toBe(0);
+    await follow(page, "Play that run");
+    await says(page, "This is a split brain");
+    const raft = await opened("#raft/amnesia");
+    await says(raft, "Can that be a split brain");
+    await says(raft, /^Not from here on/);
+    await says(raft, /^From the start: yes, in \d+ steps/);
+    expect(await raft.getByText(/writes are safe/i).count()).toBe(0);
+  });
+
+  test("A change of the manual loads alone, shows its lines, and is harmless when it is fixed", async () => {
+    const page = await opened("#change/raft.one-leader-per-epoch");
+    await says(page, "The bug violates “one leader per epoch”");
+    const scripts = await page.locator("script").evaluateAll((all) => all.map((one) => one.getAttribute("src")));
+    expect(scripts.filter((file) => file!.startsWith("changes/"))).toEqual([
+      "changes/models.js",
+      "changes/raft.one-leader-per-epoch.js",
+    ]);
+    expect(await page.locator(".diff .removed").textContent()).toContain("!isFree");
+    // A run that goes on differently has the change in its address, and the worker knows the changed code.
+    await page.keyboard.press("ArrowLeft");
+    await says(page, "Yes, in 1 step from here.");
+    await press(page, "Show me");
+    await says(await opened(new URL(page.url()).hash), "It has happened: this violates “one leader per epoch”");
+    await follow(page, /^Fixed$/);
+    await says(page, "With the fix, this run satisfies");
+    await says(await opened("#change/raft.nothing"), "changes/raft.nothing.js could not be loaded");
+    expect(problems.splice(0)).toEqual([expect.stringContaining("Failed to load")]);
+  });
+
+  test("The museum finds its own example, and says if an address is wrong", async () => {
+    const page = await opened("#museum/stale-vote/fixed");
+    await says(page, "With the fix, this run satisfies");
+    await page.evaluate('location.hash = "museum/stale-vote/repaired"');
+    await says(page, "There is no version “repaired”");
+    const example = (await page.getByRole("searchbox").getAttribute("placeholder"))!.split(": ")[1]!;
+    const all = await page.locator(".exhibits li").count();
+    await page.getByRole("searchbox").fill(example);
+    await expect.poll(() => page.locator(".exhibits li").count()).toBeLessThan(all);
+    expect(await page.locator(".exhibits li").count()).toBeGreaterThan(0);
+  });
+
+  test("The focus stays on a list that is changed, and near a button that disappears", async () => {
+    const page = await opened("#bully/partition");
+    const readFocus = (): Promise<string> =>
+      page.evaluate("document.activeElement.ariaLabel ?? document.activeElement.className");
+    await page.getByRole("button", { name: "Show me" }).first().press("Enter");
+    await says(page, "Two lead at once");
+    expect(await readFocus()).toBe("card questions");
+    for (const address of ["bully/partition", "watch/bully/3"]) {
+      await page.evaluate(`location.hash = "${address}"`);
+      await page.locator(address.startsWith("watch") ? ".watch" : ".stage.calm").waitFor();
+      await page.getByLabel("How many processes").press("ArrowDown");
+      await page
+        .getByRole("button", { name: /^Process 4/ })
+        .first()
+        .waitFor();
+      expect(await readFocus()).toBe("How many processes");
+    }
+  });
+
+  test("At 390 pixels, what a button starts is on the screen, and so are cells of the map", async () => {
+    const viewport = { width: 390, height: 660 };
+    for (const [address, button] of [
+      ["#bully/partition", "Show me"],
+      ["#watch/raft/5", "Stop the leader"],
+    ] as const) {
+      const page = await opened(address, { viewport });
+      await says(page, /^Process \d leads\.$/);
+      await page
+        .getByRole("button", { name: button })
+        .first()
+        .evaluate((one) => one.scrollIntoView({ block: "center" }));
+      await press(page, button);
+      const { y, height } = (await page.locator(".cluster").boundingBox())!;
+      expect([y >= 0, y + height <= viewport.height], address).toEqual([true, true]);
+      await page.context().close();
+    }
+    const map = await opened("#map", { viewport });
+    expect((await map.locator(".chosen .tile").nth(4).boundingBox())!.y).toBeLessThan(viewport.height);
+  });
+
+  test("Each link of the token ring can be cut, and a click where two links cross asks which one", async () => {
+    const page = await opened("#watch/token-ring/4");
+    await press(page, "Stop time");
+    expect(await page.getByRole("button", { name: /^Cut the link/ }).count()).toBe(6);
+    const { x, y, width, height } = (await page
+      .getByRole("button", { name: "Cut the link between 1 and 3" })
+      .boundingBox())!;
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await page.getByRole("dialog").getByRole("button", { name: "Cut the link between 1 and 3" }).click();
+    // This point is within the buttons of both links, and nearer to the other one.
+    await page.mouse.click(x + width / 2, y + height / 2 + 10);
+    const cut = await page
+      .getByRole("button", { name: /^Repair the link/ })
+      .evaluateAll((all) => all.map((one) => one.ariaLabel));
+    expect(cut).toEqual(["Repair the link between 1 and 3", "Repair the link between 2 and 4"]);
+  });
+
   test("A link with steps and a claim plays the violation without the checker", async () => {
     const copy = mkdtempSync(join(tmpdir(), "interregnum-page-"));
     onTestFinished(() => rmSync(copy, { recursive: true }));
