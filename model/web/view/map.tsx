@@ -40,6 +40,13 @@ export function CrisisMap(): JSX.Element {
           <summary>What the words mean</summary>
           <Legend marks={cells.flatMap(({ marks }) => marks)} />
         </details>
+        {"own" in algorithms && (
+          <p class="faint">
+            Your row is checked now, by short searches that cannot follow your code through all terms. So it can stay
+            grey where the same algorithm has a recorded answer. This decides more:{" "}
+            <code>{`npx interregnum matrix ${algorithms["own"]!.file}`}</code>
+          </p>
+        )}
         <label class="setting large one-fault">
           Fault:{" "}
           <select value={chosen} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
