@@ -68,3 +68,8 @@ test("An explorer link that leaves out a switch opens with that switch off", () 
   const parameters = { generations: false, skip: true, regenerate: false };
   expect([problem, played.game.setting.changes]).toEqual([null, { parameters }]);
 });
+
+test("An explorer link opens with its loop, and its claim about infinite runs", () => {
+  const { run: played, claim, problem } = open("lelann/leader-crash/3/0!c1.x2-1~2@1?one-leads-for-good");
+  expect([problem, claim, played.loopFrom, played.at]).toEqual([null, "one leads for good", 2, 1]);
+});
