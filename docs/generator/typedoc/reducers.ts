@@ -1,6 +1,6 @@
 /**
- * Adds to the page of every reducer what a host has to know: states, messages, timers, requests, what survives a crash,
- * parameters and claims. All of it comes from the types of the reducer and from its model.
+ * Adds to the page of every reducer what a host has to know: methods, states, messages, timers, requests, what survives a
+ * crash, parameters and claims. All of it comes from the types of the reducer and from its model.
  */
 import {
   Comment,
@@ -17,7 +17,9 @@ import { plainName } from "../../../model/output/text/words.ts";
 import type { Ticks } from "../../../spec/vocabulary.ts";
 import { type Alternative, alternativesOf, propertiesOf } from "./alternatives.ts";
 import { writeAssumptions } from "./claims.ts";
+import { describeDefault } from "./defaults.ts";
 import { documentAt } from "./files.ts";
+import { describeMethods } from "./methods.ts";
 import { firstParagraph, linkTo, linkToPlace, onOneLine, type Piece, parts } from "./parts.ts";
 
 /** Adds these sections to the pages of all reducers, and links to the pages of their modules. */
@@ -53,18 +55,22 @@ function sectionsOf(
     const kinds = alternatives.length > 1 ? ReflectionKind.All : ReflectionKind.TypeAlias;
     return parts(about(part(property), kinds), alternatives.map(described));
   };
-  const fields = (property: string): CommentDisplayPart[] => {
+  const fields = (property: string, describe: (one: DeclarationReflection) => Piece): CommentDisplayPart[] => {
     const all = propertiesOf(part(property).type);
-    return all.length === 0 ? listed(property) : parts(about(part(property), ReflectionKind.All), all.map(field));
+    return all.length === 0 ? listed(property) : parts(about(part(property), ReflectionKind.All), all.map(describe));
   };
-  const durable = fields("Durable");
+  const durable = fields("Durable", (one) => field(one));
+  const parameters = fields("Parameters", (one) =>
+    field(one, describeDefault(algorithm.model, one.name, textOf(one.comment))),
+  );
   return [
+    ["@methods", describeMethods(reducer, words)],
     ["@states", listed("State")],
     ["@messages", listed("Message")],
     ["@timers", timers(algorithm, part("Timer"))],
     ["@requests", listed("Request")],
     ["@durable", durable.length > 0 ? durable : parts("Nothing survives a crash.")],
-    ["@parameters", fields("Parameters")],
+    ["@parameters", parameters],
     ["@claims", claims(name, algorithm, project)],
   ];
 }
@@ -95,9 +101,10 @@ function described({ name, properties, comment, declaration }: Alternative): Pie
   return item([shown, names === "" ? "" : ` with ${names}`], firstParagraph(comment));
 }
 
-/** One property, with its type. */
-function field({ name, type, comment }: DeclarationReflection): Piece {
-  return item([`\`${name}: ${type?.toString() ?? "unknown"}\``], firstParagraph(comment?.summary));
+/** One property, with its type, and with a remark after its comment. */
+function field({ name, type, comment, flags }: DeclarationReflection, remark = ""): Piece {
+  const text = parts(firstParagraph(comment?.summary), remark === "" ? [] : ` ${remark}`);
+  return item(`\`${name}${flags.isOptional ? "?" : ""}: ${type?.toString() ?? "unknown"}\``, text);
 }
 
 /** A term, and what it means on a line of its own. */

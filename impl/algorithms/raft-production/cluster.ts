@@ -2,7 +2,7 @@
 import type { ProductionParameters, RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Cluster, Configuration, ProcessId, Ticks } from "../../../spec/vocabulary.ts";
 
-/** All options off: plain Raft. */
+/** All options off: plain Raft. These are not the defaults of `raftProduction`, which has PreVote and CheckQuorum. */
 export const plainParameters: ProductionParameters = {
   log: {},
   preVote: false,

@@ -148,6 +148,6 @@ export interface RecordLeaseParameters {
    * that many writes, no version can be mistaken for another.
    */
   readonly versions: number;
-  /** Whether the request `gone` ends a lease at once. The holder may still lead then, in an earlier epoch. */
+  /** Whether the request `gone` ends a lease at once; off by default. The holder may still lead, in an earlier epoch. */
   readonly disconnects?: boolean;
 }
