@@ -192,6 +192,14 @@ test("The opening tells the token ring from Raft, and says what a new cluster ca
   expect(pages.get("invariants/record-lease.md")).toMatch(/^- \*\*Disk loss.*if the latest epoch was lost/m);
 });
 
+test("The opening tells the rings apart by a lost message", async () => {
+  const pages = await getPages();
+  const readLoss = (id: string): string => /^- \*\*Lost message.*/m.exec(pages.get(`invariants/${id}.md`)!)![0];
+  expect(readLoss("token-ring")).toContain("Afterwards, one process leads permanently.");
+  expect(readLoss("chang-roberts")).toContain("there may never be exactly one leader again");
+  expect(readLoss("lelann")).toContain("Violated, and not promised here: [the highest is elected]");
+});
+
 /** The first sentence on the premises in the section at a place, without its exceptions. */
 function readPromise(page: string, place: string): string {
   const lines = page.split("\n");

@@ -54,7 +54,7 @@ function writeReading(all: readonly Subject[]): string {
   const links = listed(recovering.map(({ file, title }) => `[${title}](${file}.md#recovery)`));
   return `## How to read a page
 
-A page begins with what a partition, a restart, a pause and a lost disk do, and with a table of its *promises*: the properties (*claims*) that the algorithm guarantees, each with what it assumes and how well it is established. A *further scenario* has other parameters or a combination of faults. The argument as a whole follows, and then a section for each promise:
+A page begins with what a partition, a lost message, a restart, a pause and a lost disk do, and with a table of its *promises*: the properties (*claims*) that the algorithm guarantees, each with what it assumes and how well it is established. A *further scenario* has other parameters or a combination of faults. The argument as a whole follows, and then a section for each promise:
 
 - **Why it holds** is an argument in words. After a sentence come the lines of the reducer that make it true, copied from \`impl/algorithms\`. A reducer returns an array: the next state first, and then effects such as \`send\` and \`setTimer\`. A line \`.with([state, event], …)\` says what it does with this event in this state.
 - **If the code were wrong** changes these lines, and tells the run that follows. The run stays within the premises of the claim, so only the change is to blame. The two commands below it let you make the change in [a copy of the algorithm](../reference/checker/protocols.md#change-a-built-in-algorithm).

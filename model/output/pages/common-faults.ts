@@ -26,6 +26,7 @@ import {
 /** The faults about which most readers ask first, by the names of their scenarios. */
 const commonFaults: Readonly<Record<string, string>> = {
   partition: "Network partition",
+  "lost message": "Lost message",
   "crash and return": "Crash-recovery",
   "paused process": "Pause",
   pause: "Pause",
