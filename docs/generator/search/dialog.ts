@@ -5,6 +5,7 @@
  */
 import { type Search, searchIn } from "./ranking.ts";
 import type { Section } from "./section.ts";
+import { withoutFillers } from "./words.ts";
 
 declare global {
   interface Window {
@@ -23,18 +24,39 @@ const part = (name: string): HTMLElement => document.getElementById(`tsd-search-
 function begin(): void {
   const input = part("input") as HTMLInputElement;
   let search: Promise<Search> | undefined;
-  const answer = async (): Promise<void> => {
-    search ??= loaded();
+  /** Returns whether the answers to the current question are shown. */
+  const answer = async (): Promise<boolean> => {
     const query = input.value;
-    const find = await search;
+    search ??= loaded();
+    const find = await search.catch(() => undefined);
+    if (find === undefined) {
+      search = undefined;
+      say("The search index cannot be loaded. Press Enter to try again.");
+      return false;
+    }
     // Somebody who types on is answered later.
-    if (query === input.value) show(query.trim(), query.trim() === "" ? [] : find(query, mostAnswers));
+    if (query !== input.value) return false;
+    show(query.trim(), query.trim() === "" ? [] : find(query, mostAnswers));
+    return true;
   };
-  const answerOrSay = (): void => {
-    answer().catch(() => say("The search index cannot be loaded."));
-  };
-  input.addEventListener("focus", answerOrSay);
-  input.addEventListener("input", answerOrSay);
+  input.addEventListener("focus", answer);
+  input.addEventListener("input", answer);
+  // TypeDoc's Enter opens only an answer that the arrow keys have chosen.
+  input.addEventListener("keydown", async ({ key, isComposing }) => {
+    if (key !== "Enter" || isComposing || input.getAttribute("aria-activedescendant")) return;
+    if (await answer()) part("results").querySelector("a")?.click();
+  });
+  part("results").addEventListener("click", closeForAnswer);
+  // The dialog may have been opened before this script came.
+  if (document.activeElement === input) void answer();
+}
+
+/** An answer on the current page loads no other page, so the dialog would stay in front of it. */
+function closeForAnswer({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): void {
+  const opensElsewhere = ctrlKey || metaKey || shiftKey;
+  if (opensElsewhere || (target as Element).closest("a") === null) return;
+  // On this event TypeDoc also removes its overlay, and lets the page scroll again.
+  document.getElementById("tsd-search")!.dispatchEvent(new Event("cancel"));
 }
 
 /** Loads the sections when somebody searches for the first time. */
@@ -56,6 +78,8 @@ function show(query: string, answers: readonly Section[]): void {
   const results = part("results");
   results.replaceChildren(...answers.map((section, i) => option(section, i, query)));
   results.dataset["query"] = query;
+  // The keys have chosen none of the new answers.
+  part("input").removeAttribute("aria-activedescendant");
 }
 
 function say(text: string): void {
@@ -95,7 +119,7 @@ function marked(text: string, query: string): HTMLElement {
 
 /** Any word of the query, or a text that is nowhere if it has none. */
 function pattern(query: string): RegExp {
-  const words = query.match(/[\p{L}\p{N}]{2,}/gu) ?? [];
+  const words = withoutFillers(query).match(/[\p{L}\p{N}]{2,}/gu) ?? [];
   return new RegExp(words.length === 0 ? "$^" : words.join("|"), "i");
 }
 
