@@ -27,7 +27,7 @@ import { fileOf } from "./typedoc/files.ts";
 import { linkCommandsToGuides } from "./typedoc/guides.ts";
 import { sortLargeModules } from "./typedoc/large-modules.ts";
 import { withLinksFromHere } from "./typedoc/links.ts";
-import { wayTo } from "./typedoc/navigation.ts";
+import { listPaths, wayTo } from "./typedoc/navigation.ts";
 import { putOptionsFirst } from "./typedoc/options-first.ts";
 import { describeReducers } from "./typedoc/reducers.ts";
 import { SiteRouter } from "./typedoc/router.ts";
@@ -78,7 +78,7 @@ export async function load(app: Application): Promise<void> {
   app.renderer.hooks.on("body.begin", () =>
     JSX.createElement("a", { class: "skip", href: "#page-text" }, "Skip to the text"),
   );
-  const sections: Section[] = [];
+  const sectionsByPage = new Map<string, readonly Section[]>();
   /** The places of the exports that stand on the page of a module. */
   const listMembers = ({ children = [] }: DeclarationReflection): readonly string[] => {
     const router = app.renderer.router!;
@@ -101,19 +101,18 @@ export async function load(app: Application): Promise<void> {
     const slugger = app.renderer.router?.getSlugger(page.model as Reflection);
     for (const [, place] of page.contents.matchAll(/<(?:a|dt) id="([^"]+)"/g)) slugger?.slug(place!);
     const way = wayTo((app.renderer.theme as SiteTheme).getNavigation(page.project), page.url);
-    if (way.length > 0)
-      sections.push(
-        ...sectionsOf(
-          page.contents,
-          page.url,
-          way.map(({ text }) => text),
-          listMembers(page.model as DeclarationReflection),
-        ),
-      );
+    if (way.length === 0) return;
+    const names = way.map(({ text }) => text);
+    const members = listMembers(page.model as DeclarationReflection);
+    sectionsByPage.set(page.url, sectionsOf(page.contents, page.url, names, members));
   });
   // The site has a search of its own.
   app.renderer.on(IndexEvent.PREPARE_INDEX, ({ searchResults }) => searchResults.splice(0));
-  app.renderer.postRenderAsyncJobs.push(({ outputDirectory }) => writeSearch(outputDirectory, sections));
+  app.renderer.postRenderAsyncJobs.push(({ outputDirectory, project }) => {
+    const paths = new Set(listPaths((app.renderer.theme as SiteTheme).getNavigation(project)));
+    const sections = [...paths].flatMap((path) => sectionsByPage.get(path) ?? []);
+    return writeSearch(outputDirectory, sections);
+  });
   // The page of `interregnum explore` is a part of the documentation.
   app.renderer.on(Renderer.EVENT_END, ({ outputDirectory }) => {
     cpSync(new URL("../../dist/page", import.meta.url), join(outputDirectory, "explore"), { recursive: true });

@@ -76,6 +76,40 @@ test("The field's word finds the section that has our word first, and only once"
   expect((await searchIn([other, meant]))("Ghost variables", 3)).toEqual([meant, other]);
 });
 
+test("A row or a bold item explains a term, but an option in a table does not", () => {
+  const rows = "<tr><td>lost message</td><td>It never arrives.</td></tr><tr>\n<td><code>retries</code></td></tr>";
+  const html = page(`<h1 id="a">Faults</h1><table>${rows}</table><ul><li><strong>Pause</strong> (2 ticks)</li></ul>`);
+  expect(sectionsOf(html, "faults.html", ["Concepts", "Faults"])[0]!.terms).toEqual(["lost message", "Pause"]);
+});
+
+test("A method of a reducer is a section", () => {
+  const html = page('<dl><dt id="ring.step"><code>ring.step(event)</code></dt><dd>Handles an event.</dd></dl>');
+  expect(sectionsOf(html, "modules/ring.html", ["Reference", "API", "ring"]).at(-1)).toMatchObject({
+    url: "modules/ring.html#ring.step",
+    heading: "ring.step",
+    text: "ring.step(event) Handles an event.",
+  });
+});
+
+const makePart = (name: string, heading: string, text: string): Section => {
+  return { url: `${name}.html#part`, way: ["Invariants", name], heading, text };
+};
+
+test("A question that names a page finds the rest of its words there, with or without fillers", async () => {
+  const meant = makePart("Ring", "Promises", "After a crash, one leads again.");
+  const other = makePart("Tree", "A ring after a crash", "Unlike a ring, a tree survives a crash.");
+  const search = await searchIn([other, meant]);
+  expect(search("ring crash", 2)).toEqual([meant, other]);
+  expect(search("What happens to the ring in a crash?", 2)).toEqual([meant, other]);
+});
+
+test("Sections with the heading that is asked for are in the order of the manual, whatever their texts say", async () => {
+  const plain = makePart("Ring", "Safety", "Nothing bad happens.");
+  const variant = makePart("Double ring", "Safety", "Safety, and more safety.");
+  expect((await searchIn([plain, variant]))("safety", 2)).toEqual([plain, variant]);
+  expect((await searchIn([variant, plain]))("safety", 2)).toEqual([variant, plain]);
+});
+
 test("What is nowhere finds nothing", async () => {
   expect((await searchIn(glossary))("xylophone", 3)).toEqual([]);
 });

@@ -7,4 +7,6 @@ export interface Section {
   /** The heading; the name of the page for its first part. */
   readonly heading: string;
   readonly text: string;
+  /** What it explains without a heading: the first cells of its tables, and the bold beginnings of its list items. */
+  readonly terms?: readonly string[];
 }

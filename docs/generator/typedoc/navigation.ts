@@ -54,6 +54,11 @@ export function wayTo(elements: readonly NavigationElement[], path: string): rea
   return [];
 }
 
+/** The addresses of all pages, from the top of the navigation to its end. */
+export function listPaths(elements: readonly NavigationElement[]): readonly string[] {
+  return elements.flatMap(({ path, children = [] }) => [...(path === undefined ? [] : [path]), ...listPaths(children)]);
+}
+
 /** Below “Commands” the name of a command is enough, and so is that of an algorithm below what all of them have. */
 function shortened(element: NavigationElement): NavigationElement {
   const text = element.text
