@@ -19,7 +19,18 @@ test("The table has the words of the README's first screen in their order, and l
 });
 
 test("An outcome of two words is one cell, with the colour of a failure", () => {
-  expect(convert(html)).toContain('<th scope="row">partition</th><td><span class="verdict refuted">SPLIT BRAIN</span>');
+  expect(convert(html)).toMatch(/>partition<\/th><td><a [^>]*><span class="verdict refuted">SPLIT BRAIN<\/span>/);
+});
+
+test("Each cell links to its run, or to the results if that run needs a request", () => {
+  const table = convert(html);
+  expect(table.match(/<td><a href=/g)).toHaveLength(table.match(/<td>/g)!.length);
+  expect(table).toContain('<a href="explore/index.html#map/bully/partition"><span class="verdict refuted">');
+  expect(table).toContain(
+    '<a href="explore/index.html#map/record-lease/crash-and-return"><span class="verdict holds">',
+  );
+  expect(table).not.toContain("#map/raft/leader-crash");
+  expect(table).toContain('<a href="site/invariants/raft.md#results"><span class="verdict holds">');
 });
 
 test("A first screen of another shape stops the build", () => {

@@ -28,7 +28,7 @@ import { findWorstOutcome, type Outcome, type WorstOutcome } from "./worst-outco
  * @remarks
  * Raft is the plain one. With PreVote and CheckQuorum, its cell for a partition alone has millions of states.
  */
-const titles: Readonly<Record<string, string>> = {
+export const titles: Readonly<Record<string, string>> = {
   bully: "Bully",
   "token-ring": "token ring",
   paxos: "Paxos",
