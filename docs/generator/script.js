@@ -1,4 +1,4 @@
-// What TypeDoc's own script leaves out of its navigation.
+// What TypeDoc's own script leaves out.
 
 const pages = document.getElementById("tsd-nav-container");
 const menu = pages.closest(".site-menu");
@@ -30,3 +30,36 @@ document.addEventListener("keydown", ({ key }) => {
   document.body.dispatchEvent(new MouseEvent("mousedown", { bubbles: true }));
   trigger.focus();
 });
+
+// A table that can be scrolled sideways cannot keep its head below the toolbar. So only those that need it can.
+const tables = new ResizeObserver((entries) => {
+  for (const { target } of entries) {
+    const overflows = target.scrollWidth > target.clientWidth;
+    target.classList.toggle("overflows", overflows);
+    target.classList.toggle("fits", !overflows);
+  }
+});
+for (const table of document.querySelectorAll(".tsd-typography table")) tables.observe(table);
+
+// TypeDoc hides a page while it loads, and then jumps to the place in its address. So the browser cannot return to
+// where the reader was. That place also depends on which folds were open.
+const folds = [...document.querySelectorAll("main details")];
+const placeKey = () => `place in ${location.href}`;
+
+function savePlace() {
+  sessionStorage.setItem(placeKey(), JSON.stringify({ top: scrollY, open: folds.map(({ open }) => open) }));
+}
+
+function restorePlace({ top, open }) {
+  window.app.showPage();
+  for (const [i, fold] of folds.entries()) fold.open = open[i] ?? fold.open;
+  const scroll = () => scrollTo({ top, behavior: "instant" });
+  scroll();
+  // The pictures have their heights only now.
+  addEventListener("load", scroll);
+}
+
+addEventListener("pagehide", savePlace);
+const isReturn = performance.getEntriesByType("navigation").some(({ type }) => type !== "navigate");
+const savedPlace = sessionStorage.getItem(placeKey());
+if (isReturn && savedPlace !== null) restorePlace(JSON.parse(savedPlace));
