@@ -10,6 +10,30 @@ import { registry } from "../model/catalogue/registry.ts";
 
 const phone = { width: 360, height: 740 };
 
+/** The first questions of a new reader, and the place that must be the first answer. */
+const firstQuestions = {
+  "raft partition": "invariants/raft.html#promises",
+  "raft disk loss": "invariants/raft.html#promises",
+  "paxos lost message": "invariants/paxos.html#promises",
+  "what happens to bully in a partition": "invariants/bully.html#promises",
+  "raft-production pause": "invariants/raft-production.html#promises",
+  "lost message": "concepts/matrix.html#faults",
+  "Election Safety": "invariants/raft.html#election-safety-one-leader-per-term",
+  "log matching": "invariants/raft-log.html#log-matching-logs-match",
+  "raft invariants": "invariants/raft.html",
+  "raft liveness": "invariants/raft.html#liveness-recovery",
+  "raft.step": "modules/interregnum_raft.html#raft.step",
+  "bully.init": "modules/interregnum_bully.html#bully.init",
+  raft: "algorithms/raft.html",
+  "how does raft work": "algorithms/raft.html#how-it-works",
+  "what is a fencing token?": "concepts/glossary.html#fencing-token",
+  "which algorithm": "concepts/which-algorithm.html",
+  redis: "reference/stores/redis.html",
+  postgres: "reference/stores/postgres.html",
+  "cron job": "guides/cron-job.html",
+  "check my protocol": "guides/check-a-protocol.html",
+};
+
 /** What people type, and the places that answer it: one of them is the first answer. */
 const questions = {
   "split vote": /glossary.html#split-vote/,
@@ -134,7 +158,9 @@ async function answersTo(page, question) {
 for (const { exported } of Object.values(registry)) {
   const file = `modules/${exported.from.replaceAll("/", "_")}.html`;
   const html = readFileSync(join(site, file), "utf8");
-  const missing = ["states", "messages", "claims"].filter((part) => !html.includes(`<div class="tsd-tag-${part}">`));
+  const missing = ["methods", "states", "messages", "claims"].filter(
+    (part) => !html.includes(`<div class="tsd-tag-${part}">`),
+  );
   if (missing.length > 0) problems.push(`${file} says nothing about ${missing.join(" and ")}`);
 }
 
@@ -149,6 +175,11 @@ const apiTexts = {
   "classes/interregnum_hosts_store.HostError": ["Also exported by hosts/browser"],
   "modules/interregnum_hosts_runner": ["...Command<V, Id>[]]", "interface Runner<", "An error or a warning of a host."],
   "modules/interregnum_raft": ['import { raft } from "interregnum/raft"', "Invariants of Raft", "It is promised"],
+  "modules/interregnum_raft-production": [
+    "raftProduction.step(cluster, state, event): [ProductionState, ...effects]",
+    "(thesis, section 9.6). Default: true.",
+    "Default: true. The model has false",
+  ],
   "modules/interregnum_raft_model": ["Invariants of Raft"],
 };
 
@@ -182,6 +213,10 @@ for (const [topic, section] of Object.entries(topics)) {
   if (!best.some((url) => url.includes(section)))
     problems.push(`“${topic}” finds ${best.join(", ")}, and not ${section}`);
 }
+for (const [question, place] of Object.entries(firstQuestions)) {
+  const [first = "nothing"] = await answersTo(page, question);
+  if (!first.endsWith(`/${place}`)) problems.push(`“${question}” finds ${first} first, and not ${place}`);
+}
 for (const [question, place] of Object.entries(questions)) {
   const [first = "nothing"] = await answersTo(page, question);
   if (!place.test(first)) problems.push(`“${question}” finds ${first} first, and not ${place.source}`);
@@ -189,6 +224,73 @@ for (const [question, place] of Object.entries(questions)) {
 await page.keyboard.press("ArrowDown");
 await page.keyboard.press("Enter");
 await page.waitForURL(/#--shard$/).catch(() => problems.push("Enter does not open the answer that the keys chose"));
+
+/** Runs a check in a window of its own. With reduced motion, scrolling takes no time. */
+async function inNewWindow(what, viewport, check) {
+  const page = await browser.newPage({ viewport, reducedMotion: "reduce" });
+  await check(page).catch(({ message }) => problems.push(`${what}: ${message}`));
+  await page.close();
+}
+
+// Enter opens the first answer, also before it is shown. If that is on the same page, the dialog gives way to it.
+await inNewWindow("Enter in the search", phone, async (page) => {
+  await page.goto(addressOf("concepts/glossary.html"));
+  await page.locator("#tsd-search-trigger").click();
+  await page.keyboard.type("split vote");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/#split-vote$/);
+  await page.locator("#tsd-search").waitFor({ state: "hidden" });
+  await page.locator("#tsd-overlay").waitFor({ state: "detached" });
+  const { y } = await page.locator("#split-vote").boundingBox();
+  if (y < 0 || y > phone.height / 2) throw new Error("the answer is not in view");
+});
+
+await inNewWindow("the search after a failed load", phone, async (page) => {
+  await page.goto(addressOf("concepts/glossary.html"));
+  // With this base, the address of the index leads nowhere.
+  const base = await page.evaluateHandle(() => {
+    const { document } = globalThis;
+    return document.head.appendChild(Object.assign(document.createElement("base"), { href: "no/such/folder/" }));
+  });
+  await page.locator("#tsd-search-trigger").click();
+  await page.getByText("The search index cannot be loaded.").waitFor();
+  await base.evaluate((element) => element.remove());
+  if ((await answersTo(page, "quorum")).length === 0) throw new Error("it finds nothing");
+});
+
+// Back from the explorer, the link to the run is where it was, in its open fold.
+for (const place of ["", "#promises"]) {
+  await inNewWindow("Back from a run", phone, async (page) => {
+    await page.goto(addressOf("invariants/raft.html") + place);
+    const fold = page.locator('main details:has(a[href*="explore/index.html#"])').last();
+    await fold.locator("summary").click();
+    const link = fold.locator('a[href*="explore/index.html#"]');
+    await link.scrollIntoViewIfNeeded();
+    const before = await link.boundingBox();
+    await link.click();
+    await page.waitForURL(/explore/);
+    await page.goBack();
+    await page.locator("#tsd-nav-container a").first().waitFor({ state: "attached" });
+    const after = await link.boundingBox();
+    if (!(Math.abs(after?.y - before.y) < 2)) throw new Error(`the link was at ${before.y}, and is at ${after?.y}`);
+  });
+}
+
+// The names of the faults can be read above the last row of the matrix.
+for (const viewport of [phone, { width: 800, height: 600 }, { width: 1280, height: 720 }]) {
+  await inNewWindow(`the matrix at ${viewport.width} pixels`, viewport, async (page) => {
+    await page.goto(addressOf("concepts/matrix.html"));
+    const table = page.locator("table.verdicts", { hasText: "ZooKeeper" }).first();
+    await table.and(page.locator(".fits, .overflows")).waitFor();
+    const cell = table.locator("tbody tr:last-child td").first();
+    await cell.evaluate((last) => last.scrollIntoView({ block: "end" }));
+    const isSeen = await table.locator("th", { hasText: "calm" }).evaluate((head) => {
+      const { x, y, width, height } = head.getBoundingClientRect();
+      return globalThis.document.elementFromPoint(x + width / 2, y + height / 2) === head;
+    });
+    if (!isSeen) throw new Error("its head is hidden");
+  });
+}
 
 // The place of a quoted line leads to that line. The button “Copy” takes the `innerText`, which wrapping must not change.
 async function followQuote() {
@@ -221,12 +323,14 @@ for (const motion of ["no-preference", "reduce"]) {
   await lookAtFront(motion).catch(({ message }) => problems.push(`the front page: ${message}`));
 }
 
-// A phone shows every column of the grid.
+// A phone shows every column of the grid, and a cell opens its run.
 async function lookAtGrid() {
   const front = await browser.newPage({ viewport: phone });
   await front.goto(addressOf("index.html"));
   const { x, width } = await front.locator(".grid tr:last-child td:last-child").boundingBox();
   if (x + width > phone.width) throw new Error("its last column is cut off");
+  await front.locator(".grid tr", { hasText: "partition" }).getByRole("link").first().click();
+  await front.getByText("Bully: partition").first().waitFor({ state: "attached" });
   await front.close();
 }
 await lookAtGrid().catch(({ message }) => problems.push(`the grid of the front page: ${message}`));
@@ -266,6 +370,6 @@ await browser.close();
 
 for (const problem of problems.slice(0, 30)) console.log(problem);
 console.log(
-  `${count} pages, ${Object.keys({ ...questions, ...topics }).length} questions, ${problems.length} problems`,
+  `${count} pages, ${Object.keys({ ...firstQuestions, ...questions, ...topics }).length} questions, ${problems.length} problems`,
 );
 process.exitCode = count > 0 && problems.length === 0 ? 0 : 1;
