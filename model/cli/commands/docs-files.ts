@@ -40,19 +40,21 @@ export function checkTarget(target: Target): void {
 }
 
 /**
- * Writes a page and its pictures, and removes the pictures that only its last version showed.
+ * Writes a page with its pictures and trace files, and removes those that only its last version had.
  *
  * @param files - by their paths from the folder of the page
  * @throws InputError if a file cannot be written, or is somebody else's
  */
 export function savePage(target: Target, files: ReadonlyMap<string, string>): void {
   const { folder, name } = target;
-  const links = readEarlier(target).matchAll(new RegExp(`^!\\[.*\\]\\((${name}/[\\w-]+\\.svg)\\)\\r?$`, "gm"));
+  const links = readEarlier(target).matchAll(
+    new RegExp(`^(?:!|Play )\\[.*\\]\\((${name}/[\\w-]+\\.(?:svg|json))\\)`, "gm"),
+  );
   const earlier = new Set([...links].map(([, file]) => file!));
   attempt(target, () => {
     for (const file of files.keys()) {
       const path = join(folder, file);
-      if (file.endsWith(".svg") && !earlier.has(file) && existsSync(path) && !isDiagram(path)) throw refuse(path);
+      if (!file.endsWith(".md") && !earlier.has(file) && existsSync(path) && !isOfRun(path)) throw refuse(path);
     }
     for (const [file, text] of files) {
       mkdirSync(dirname(join(folder, file)), { recursive: true });
@@ -71,8 +73,10 @@ function readEarlier(target: Target): string {
   return text;
 }
 
-function isDiagram(path: string): boolean {
-  return statSync(path).isFile() && /^<svg [^>]*class="trace"/.test(readFileSync(path, "utf8"));
+/** Whether a file is one of our diagrams or trace files. */
+function isOfRun(path: string): boolean {
+  const beginning = /^<svg [^>]*class="trace"|^\{\s*"format": "interregnum-trace"/;
+  return statSync(path).isFile() && beginning.test(readFileSync(path, "utf8"));
 }
 
 function refuse(path: string): InputError {

@@ -1,7 +1,6 @@
 /** Turns the explorations of `interregnum docs` into the subject of a page. */
 
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { findCondition } from "../../catalogue/conditions/index.ts";
@@ -12,6 +11,7 @@ import { isLuckIn } from "../../catalogue/promised.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
 import { asWidest, isOpenClaim, usualStatesOfACell } from "../../checker/decide/index.ts";
 import type { ClaimResult, Decision, Exploration } from "../../checker/index.ts";
+import { findForeign } from "../../checker/semantics/foreign.ts";
 import { asFound } from "../../matrix/answer.ts";
 import { isCutWithRequests, lacksRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
@@ -19,33 +19,40 @@ import { formatMark } from "../../matrix/marks.ts";
 import { describeCast } from "../../output/pages/common-faults.ts";
 import { escapeAroundCode, escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
-import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
 import type { Explained } from "../../output/pages/subject.ts";
 import {
   type Counterexample,
   type Explored,
   type Finding,
   listFailures,
+  type SavedRun,
   type Subject,
 } from "../../output/pages/subject.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { listQuotedCode } from "../../output/text/declarations.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { standardClaimNames } from "../../output/text/standard-names.ts";
-import { packageRoot } from "../../package-root.ts";
-import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
 import { checkCommand, listChanges, writeFairness } from "../report/check-command.ts";
 import { describeBounds, describeNarrowBounds, isForAllTermsWithoutRequests } from "../report/left-out.ts";
 import { markOpen } from "../report/own-claims.ts";
+import { renderedTrace } from "../report/trace-output.ts";
 import type { Found } from "./docs-explore.ts";
-import { origin } from "./docs-files.ts";
+import { origin, type Target } from "./docs-files.ts";
+import { readSources } from "./docs-sources.ts";
+
+/** Where the page is written, and where the command runs. */
+interface Surroundings {
+  readonly target: Target;
+  readonly directory: string;
+}
 
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
   { claims: given, faults, recovery, answers, hasEpochs, gaps, leftOut }: Found,
-  { file, directory }: { readonly file: string; readonly directory: string },
+  { target, directory }: Surroundings,
 ): Subject {
   const { name, isBuiltIn } = protocol;
   const claims = isBuiltIn ? given.map((claim) => addReason(name, claim)) : given;
@@ -54,17 +61,7 @@ export function gatherSubject(
     return isBuiltIn ? removeEmptyTicks(described, fault, claims) : markUncalled(described, fault, claims);
   });
   const quotedCode = listQuotedCode(faults.map(({ decision }) => decision));
-  const findPredicate = indexPredicates(readSources(isBuiltIn, directory));
-  // A file may export a built-in model, also that of `interregnum-elect`, which is bundled.
-  let findBuiltIn: FindPredicate | undefined;
-  const findSourceOf = (claim: Claim): Predicate => {
-    const found = findPredicate(claim, isOwn);
-    if (found.file !== null || isBuiltIn || findReasons(name) === undefined) return found;
-    findBuiltIn ??= indexPredicates(readSources(true, directory));
-    return findBuiltIn(claim, isOwn);
-  };
-  const isOwn = (path: string): boolean =>
-    isBuiltIn ? path.startsWith(`interregnum/spec/algorithms/${name}/`) : !path.startsWith("interregnum/spec/");
+  const sources = readSources(protocol, directory, target.folder);
   const findCounterexample = (claim: string): Counterexample | undefined => {
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
       const { decision } = faults[explored.indexOf(one)]!;
@@ -75,18 +72,41 @@ export function gatherSubject(
       const needs = changes.length === 0 ? undefined : `It needs ${changes.join(" ")}.`;
       // A defect comes first. Without faults, and without repeated messages, a trace is easier to follow.
       const effort = (finding.claimed ? 0 : 4) + (one.name === "calm" ? 0 : scenario.network === "duplicating" ? 2 : 1);
-      return trace === undefined ? [] : [{ explored: one, trace, effort, needs, mayBeLonger: !isShortest(verdict) }];
+      return trace === undefined ? [] : [{ explored: one, trace, effort, needs, verdict }];
     });
-    return found.sort((a, b) => a.effort - b.effort)[0];
+    const [easiest] = found.sort((a, b) => a.effort - b.effort);
+    if (easiest === undefined) return undefined;
+    const { trace, verdict } = easiest;
+    const readsDisk = trace.steps.some(({ action }) => action.type === "restart");
+    return {
+      ...easiest,
+      mayBeLonger: !isShortest(verdict),
+      saved: saveRun(verdict, protocol, { target, directory }),
+      durable: readsDisk ? sources.findQuote("durable") : undefined,
+    };
   };
+  const explained = claims
+    .filter(({ kind }) => kind !== "sometimes")
+    .map((claim) => ({
+      ...sources.explain(claim),
+      standardName: isBuiltIn || isReadyMade(claim) ? standardClaimNames[claim.name] : undefined,
+      counterexample: findCounterexample(claim.name),
+      outlooks: faults.flatMap((fault) => findOutlook(fault, claim.name)),
+    }));
+  const original = explained.find(({ reasonFrom }) => reasonFrom !== undefined)?.reasonFrom;
   const { parameters } = faults[0]!.decision;
   return {
-    ...{ file, origin, explored, recovery, title: name },
+    ...{ file: target.name, origin, explored, recovery, title: name },
     opening: [
       `What ${writeCode(faults[0]!.entry.algorithm)} claims, and what the model checker found by running its code.${claims.length === 0 ? " The protocol has no claims yet." : ""}`,
       ...(parameters === null || parameters === undefined
         ? []
         : [`Parameters: ${writeCode(JSON.stringify(parameters))}`]),
+      ...(original === undefined
+        ? []
+        : [
+            `Some claims come from ${writeCode(original)}, with their reasons. Such a reason was written for the original, and may be wrong for changed code. The lines below it, and all results, are those of this protocol.`,
+          ]),
       ...gaps.map(escapeText),
     ],
     election: answers && {
@@ -97,18 +117,23 @@ export function gatherSubject(
     cast: describeCast(protocol.model),
     hasRequests: protocol.model.requests !== undefined,
     leftOut: leftOut.map((sentence) => escapeAroundCode(sentence, quotedCode)),
-    claims: claims
-      .filter(({ kind }) => kind !== "sometimes")
-      .map((claim) => ({
-        claim,
-        standardName: isBuiltIn || isReadyMade(claim) ? standardClaimNames[claim.name] : undefined,
-        predicate: findSourceOf(claim),
-        counterexample: findCounterexample(claim.name),
-        outlooks: faults.flatMap((fault) => findOutlook(fault, claim.name)),
-      })),
+    claims: explained,
     examples: claims.filter(({ kind }) => kind === "sometimes"),
     terms: (isBuiltIn && findReasons(name)?.terms) || {},
     draw: (trace, title) => sequenceDiagram(trace, title),
+  };
+}
+
+/** The counterexample of a verdict as a trace file. A browser cannot start the program of a foreign protocol. */
+function saveRun(verdict: ClaimResult, protocol: Protocol, { target, directory }: Surroundings): SavedRun {
+  // A trace file names its protocol by the path from its own folder.
+  const file = join(target.folder, target.name, "run.json");
+  const found = { verdict, trace: verdict.trace!, others: [verdict] };
+  const command = findForeign(protocol.model.protocol) === undefined ? "explore" : "replay";
+  return {
+    text: renderedTrace({ format: "json", out: { path: file, file } }, found, protocol, directory),
+    writeCommand: (path) =>
+      `npx interregnum ${command} ${quoted(join(dirname(target.shown), path).replaceAll("\\", "/"))}`,
   };
 }
 
@@ -224,27 +249,4 @@ function describeStop(stopped: NonNullable<Exploration["stopped"]>): string {
   return stopped === "decided"
     ? "stopped when all claims were decided"
     : `unfinished: stopped at the limit of ${stopped}`;
-}
-
-/** A larger file is generated or bundled, and parsing it would take long. */
-const mostBytes = 1_000_000;
-
-/** The user's files, and the sources of this package's claims: the compiler would put a predicate on one line. */
-function readSources(hasAlgorithms: boolean, directory: string): ReadonlyMap<string, string> {
-  const spec = join(packageRoot(), "spec");
-  const ours = ["claims", ...(hasAlgorithms ? ["algorithms"] : [])]
-    .filter((folder) => existsSync(join(spec, folder)))
-    .flatMap((folder) => readdirSync(join(spec, folder), { recursive: true }).map((file) => `${folder}/${file}`))
-    .filter((file) => !file.endsWith(".test.ts"))
-    .sort();
-  const files = [
-    ...Object.keys(importedFiles(directory)).map((file) => [file, resolve(directory, file)] as const),
-    ...ours.map((file) => [`interregnum/spec/${file.replaceAll("\\", "/")}`, join(spec, file)] as const),
-  ];
-  return new Map(
-    files
-      .filter(([, path]) => /\.[cm]?[jt]sx?$/.test(path) && !path.endsWith(".d.ts") && existsSync(path))
-      .filter(([, path]) => statSync(path).size <= mostBytes)
-      .map(([file, path]) => [file, readFileSync(path, "utf8")]),
-  );
 }

@@ -23,6 +23,18 @@ async function document(name: string, code: string, ...options: readonly string[
   return read(`invariants/${name}.md`);
 }
 
+/** The page links to a file for each of these claims, in which the protocol violates that claim. */
+async function expectRunsToReplay(page: string, claims: readonly string[]): Promise<void> {
+  const links = [...page.matchAll(/^Play \[this run\]\((.*?)\).*\n\n```sh\nnpx interregnum explore (.*)/gm)];
+  const replayed = [];
+  for (const [, link, path] of links) {
+    expect(path).toBe(`invariants/${link}`);
+    const { status, out } = await run("replay", path!, "--json");
+    replayed.push({ status, claim: JSON.parse(out).claim });
+  }
+  expect(replayed).toEqual(claims.map((claim) => ({ status: 0, claim })));
+}
+
 test("The page of the guide's protocol explains each claim, and its command finds the counterexample", {
   tags: "long",
 }, async () => {
@@ -39,6 +51,7 @@ test("The page of the guide's protocol explains each claim, and its command find
     The model checker found this for a new cluster of 3 processes. More or longer faults can do more harm. A *fencing token* is a number that lets your data refuse an old leader's writes.
 
     - **Network partition** (1 partition): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). After the partition heals, there may never be exactly one leader again.
+    - **Lost message** (1 lost message): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
     - **Crash-recovery** (*crash and return*: 1 crash, 1 restart): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
     - **Pause** (*paused process*: 3 missed ticks): No run has two leaders at once. Holds: [leaders are chosen](#leaders-are-chosen). Afterwards, one process leads permanently.
     - **Disk loss** (*amnesia*: 1 crash, 1 restart with an empty disk): There can be two leaders (split brain), and no fencing token protects your data. Violated, and not promised here: [leaders are chosen](#leaders-are-chosen). Afterwards, there may never be exactly one leader again.
@@ -56,12 +69,30 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(read("invariants/appointment/roles.svg")).toContain(">judge<");
 
   expect(read("invariants/appointment/what-rests-on-what.svg")).toMatch(/>leaders are<.*>at most one leads</s);
-  expect(page.match(/In this run.*/g)).toMatchInlineSnapshot(`
+  expect(page.match(/^(- \*\*Step|In the end).*/gm)).toMatchInlineSnapshot(`
     [
-      "In this run, process 1 crashes, and its disk lacks the last write (step 2). In the last step, process 2 receives granted from 1 (role: asking → leader). After that, process 2 leads.",
-      "In this run, process 1 crashes (step 2); then process 1 restarts with an empty disk (step 3); then process 2 takes the lead (step 5). In the last step, process 3 receives granted from 1 (role: asking → leader). After that, process 2 leads and process 3 leads.",
+      "- **Step 1.** Process 1 receives \`ask\` from process 2. It sets \`chosen\` to \`2\`, and answers with \`granted\`.",
+      "- **Step 2.** Process 1 crashes, and its disk lacks the last write. It would restart with \`null\` instead of \`2\` in \`chosen\`.",
+      "- **Step 3.** Process 2 receives \`granted\` from process 1. It becomes \`leader\`, and takes the lead.",
+      "In the end, process 2 leads.",
+      "- **Step 1.** Process 1 receives \`ask\` from process 2. It sets \`chosen\` to \`2\`, and answers with \`granted\`.",
+      "- **Step 2.** Process 1 crashes.",
+      "- **Step 3.** Process 1 restarts with an empty disk. It now has \`null\` instead of \`2\` in \`chosen\`.",
+      "- **Step 4.** Process 1 receives \`ask\` from process 3. It sets \`chosen\` to \`3\`, and answers with \`granted\`.",
+      "- **Step 5.** Process 2 receives \`granted\` from process 1. It becomes \`leader\`, and takes the lead.",
+      "- **Step 6.** Process 3 receives \`granted\` from process 1. It becomes \`leader\`, and takes the lead.",
+      "In the end, process 2 leads and process 3 leads.",
     ]
   `);
+  const line =
+    read("appointment.ts")
+      .split("\n")
+      .findIndex((text) => text.includes("const chosen =")) + 1;
+  expect(page).toContain(
+    `(../appointment.ts#L${line})</small>\n\n\`\`\`ts\nconst chosen = state.chosen ?? event.from;\n`,
+  );
+  expect(page).toContain("```ts\ndurable: ({ chosen }) => chosen,\n```");
+  await expectRunsToReplay(page, ["leaders are chosen", "at most one leads"]);
 
   expect(page).toContain("| lost write | (✗) |");
   const [, steps] = /counterexample has (\d+) steps/.exec(page)!;
@@ -80,6 +111,33 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect((await recorded(["docs", "./appointment.ts"], { directory, processors: 2 })).status).toBe(0);
   expect(read("invariants/appointment.md")).toBe(page);
   expect(read("invariants/appointment/roles.svg")).toBe(roles);
+});
+
+test("A changed copy of Raft has its own lines below the original's reasons, and both votes in its story", {
+  tags: "long",
+}, async () => {
+  await run("new", "copy.ts", "--from", "raft");
+  const forgetful = "durable: ({ term, log }) => ({ term, votedFor: null, log }),";
+  const code = read("copy.ts")
+    .replace(/durable: \(\{ term, votedFor, log \}\).*/, forgetful)
+    .replace(
+      "claims: raftClaims,",
+      'claims: raftClaims.map((one) => (one.name === "followers agree" ? { ...one, reason: "Mine." } : one)),',
+    );
+  const few = ["--crisis", "crash-and-return", "--requests", "0", "--max-states", "20000"];
+  const page = await document("forgetful", code, ...few);
+  const section = page.split(/^## /m).find((part) => part.startsWith("Election Safety"))!;
+  const votes = [...section.matchAll(/Process 2 receives `RequestVote .*`votedFor` to `(\d)`/g)].map(
+    ([, vote]) => vote,
+  );
+  expect(votes.toSorted()).toEqual(["1", "3"]);
+  expect(section).toContain(forgetful);
+  expect(page).toMatch(
+    /in the original `raft`\.\*\* `vote` grants.*\n\n.*forgetful\.ts#L\d+.*\n\n```ts\nfunction vote\(/,
+  );
+  expect(page).toContain("**Why it should hold.** Mine.");
+  expect(page).not.toContain("as it was compiled");
+  await expectRunsToReplay(page, ["one leader per epoch", "followers agree", "one vote per term", "at most one leads"]);
 });
 
 test("A claim that is made and false is bold, and one beyond the limit of states is undecided", {
@@ -113,7 +171,7 @@ test("The user's text stays text, in the page and in its pictures", { tags: "lon
     expect(html).toContain(shown);
   }
   expect(html).not.toMatch(/<img src=x|<script|href="b"|<em>c</);
-  const pictures = readdirSync(join(directory, "invariants/odd"));
+  const pictures = readdirSync(join(directory, "invariants/odd")).filter((file) => file.endsWith(".svg"));
   expect(pictures).toHaveLength(3);
   for (const file of pictures)
     expect(JSON.stringify(parseXml(read(`invariants/odd/${file}`)))).not.toContain('"name":"img"');
@@ -130,7 +188,7 @@ export default { protocol, claims: [always("small", ({ processes }) => processes
   expect(readdirSync(join(directory, "invariants/counter"))).toEqual(["roles.svg"]);
 });
 
-test("It removes its own outdated pictures, and touches nothing else", { tags: "long" }, async () => {
+test("It removes its own outdated pictures and runs, and touches nothing else", { tags: "long" }, async () => {
   await document("again", guide);
   writeFileSync(join(directory, "invariants/again/mine.svg"), "mine");
   await run("docs", "./again.ts", "--crisis", "calm");

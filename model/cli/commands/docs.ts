@@ -69,12 +69,13 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const isInterrupted = found.gaps.length > 0;
   // A part must not replace a whole page.
   const target = isInterrupted ? findTargetOfPart(whole) : whole;
-  const subject = gatherSubject(protocol, found, { file: target.name, directory: terminal.directory });
+  const subject = gatherSubject(protocol, found, { target, directory: terminal.directory });
   const files = writePage({ ...subject, ...(found.roles && { roles: found.roles.show(`${target.name}/roles.svg`) }) });
   const all = new Map([...files, ...(found.roles ? [[`${target.name}/roles.svg`, found.roles.svg] as const] : [])]);
   savePage(target, all);
+  const pictures = [...all.keys()].filter((file) => file.endsWith(".svg"));
   const lines = [
-    `Wrote ${target.shown}, with ${counted(subject.claims.length, "claim")} and ${counted(all.size - 1, "picture")}.`,
+    `Wrote ${target.shown}, with ${counted(subject.claims.length, "claim")} and ${counted(pictures.length, "picture")}.`,
     ...summarize(subject, proposeEffort(protocol.model, found.faults[0]!.entry.scenario.bounds, given["max-states"])),
     ...found.gaps,
     ...found.leftOut,

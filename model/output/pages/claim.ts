@@ -12,8 +12,10 @@ import { type Explained, type LinkTo, listFailures, type Subject } from "./subje
 
 /** What the sections of a page share. */
 export interface Book extends Pick<Subject, "file" | "draw"> {
-  /** The pictures so far, each with the place of its section and the name of its file. */
-  readonly pictures: Map<string, { readonly place: string; readonly file: string }>;
+  /** The pictures so far, each with the place of its section, the name of its file, and the story above it. */
+  readonly pictures: Map<string, { readonly place: string; readonly file: string; readonly story?: string }>;
+  /** The trace files so far, by their paths from the folder of the page. */
+  readonly runs: Map<string, string>;
   /** The predicates and definitions so far, each with a link to its section. */
   readonly code: Map<string, string>;
 }
@@ -44,7 +46,7 @@ export function writeClaim(
   { claims, explored }: Pick<Subject, "claims" | "explored">,
   section: Section,
 ): readonly string[] {
-  const { claim, teaching, bugs = [] } = explained;
+  const { claim, teaching, lines = teaching?.lines ?? [], bugs = [] } = explained;
   const { name, reason } = claim;
   const { linkTo } = section;
   const names = claims.map((one) => one.claim.name);
@@ -57,8 +59,15 @@ export function writeClaim(
   const isFolded = teaching !== undefined && explained !== claims[0];
   const showAs =
     (file: string): ShowRun =>
-    (trace, title, more) =>
-      showRun(trace, { title, more, file, isFolded }, section);
+    (trace, title, more, story = []) =>
+      showRun(trace, { title, more, story, file, isFolded }, section);
+  const save = (text: string): string => {
+    const file = `${section.book.file}/${section.place}.json`;
+    section.book.runs.set(file, text);
+    return file;
+  };
+  // A user's own predicate is what that page is about.
+  const foldsChecked = teaching !== undefined || explained.isImported === true;
   const checked = [
     ...(hasFormula(claim) ? [writeCode(claim.formula)] : []),
     ...writePredicate(explained, section),
@@ -66,25 +75,25 @@ export function writeClaim(
   ];
   return [
     ...writePromise(explained),
-    ...(reason === undefined ? [] : [`**${why}.** ${writeWithLines(reason, teaching?.lines ?? [], write)}`]),
-    ...(teaching === undefined ? checked : []),
+    ...(reason === undefined ? [] : [`**${why}.** ${writeWithLines(reason, lines, write)}`]),
+    ...(foldsChecked ? [] : checked),
     ...(teaching?.broken === undefined ? [] : writeBreak(teaching.broken, showAs(`${section.place}-changed`))),
     ...(bugs.length === 0 ? [] : ["**Bugs that it catches.**", writeList(bugs)]),
     `**Premises.** ${premises}`,
-    ...writeFailure(explained, explored, showAs(section.place)),
+    ...writeFailure(explained, explored, showAs(section.place), save),
     ...writeOutlooks(explained, showAs(`${section.place}-long-run`)),
     ...(users.length === 0
       ? []
       : [
           `**What depends on it.** The ${users.length === 1 ? "reason" : "reasons"} for ${listed(users.map((one) => linkTo(one.claim.name)))}.`,
         ]),
-    ...(teaching === undefined
-      ? []
-      : [writeFolded("The formula, the checked code and the evidence", checked.join("\n\n"))]),
+    ...(foldsChecked ? [writeFolded("The formula, the checked code and the evidence", checked.join("\n\n"))] : []),
   ];
 }
 
-function nameReason({ claim, premises }: Explained, isFalse: boolean): string {
+function nameReason({ claim, premises, reasonFrom }: Explained, isFalse: boolean): string {
+  if (reasonFrom !== undefined)
+    return `Why it ${claim.under.length > 0 ? "holds" : "is not promised"} in the original ${writeCode(reasonFrom)}`;
   if (claim.under.length > 0) return isFalse ? "Why it should hold" : "Why it holds";
   return premises === undefined ? "Why it is not promised" : "Why it is checked";
 }
@@ -131,19 +140,33 @@ interface Showing {
   readonly title: string;
   /** Markdown: what follows the picture. */
   readonly more: readonly string[];
+  /** Markdown: what stands above the picture, unless an earlier section has both. */
+  readonly story: readonly string[];
   /** The name of the picture's file. */
   readonly file: string;
   readonly isFolded: boolean;
 }
 
-function showRun(trace: Trace, { title, more, file, isFolded }: Showing, { place, book }: Section): readonly string[] {
+function showRun(
+  trace: Trace,
+  { title, more, story, file, isFolded }: Showing,
+  { place, book }: Section,
+): readonly string[] {
   const svg = book.draw(trace, title);
   const earlier = book.pictures.get(svg);
-  if (earlier === undefined) book.pictures.set(svg, { place, file });
+  if (earlier === undefined) book.pictures.set(svg, { place, file, story: story.join() });
   const picture = `![Sequence diagram of the counterexample](${book.file}/${earlier?.file ?? file}.svg)`;
   if (isFolded)
-    return [writeFolded(`This run in ${counted(trace.steps.length, "step")}`, [picture, ...more].join("\n\n"))];
-  return [earlier === undefined ? picture : `It is the same as [this run](#${earlier.place}).`, ...more];
+    return [
+      ...story,
+      writeFolded(`This run in ${counted(trace.steps.length, "step")}`, [picture, ...more].join("\n\n")),
+    ];
+  if (earlier === undefined) return [...story, picture, ...more];
+  return [
+    ...(earlier.story === story.join() ? [] : story),
+    `It is the same as [this run](#${earlier.place}).`,
+    ...more,
+  ];
 }
 
 /** Whether a claim has a formula of its own. The default one only repeats the name. */

@@ -9,11 +9,16 @@ const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", 
 
 /** Any text as Markdown that shows exactly this text, on one line. */
 export function escapeText(text: string): string {
-  const toEntity = (sign: string): string => entities[sign] ?? `&#${sign.charCodeAt(0)};`;
-  return joinLines(text)
-    .replaceAll(signs, toEntity)
-    .replace(/^(\s*\d*)([-+=.)])/, (_, before: string, sign: string) => before + toEntity(sign))
-    .replace(/!$/, toEntity);
+  return escapeStart(joinLines(text).replaceAll(signs, toEntity)).replace(/!$/, toEntity);
+}
+
+/** Markdown that begins no list and underlines no heading, if it stands at the start of a line. */
+export function escapeStart(line: string): string {
+  return line.replace(/^(\s*\d*)([-+=.)])/, (_, before: string, sign: string) => before + toEntity(sign));
+}
+
+function toEntity(sign: string): string {
+  return entities[sign] ?? `&#${sign.charCodeAt(0)};`;
 }
 
 /** Any text as code within a line. */

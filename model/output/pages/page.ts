@@ -25,13 +25,13 @@ export function placeClaims(claims: readonly Claim[]): ReadonlyMap<string, strin
   return new Map(claims.map(({ name, kind }) => [name, makePlace(claimInWords(name, kind), taken)]));
 }
 
-/** The page, its second page if it has one, and its pictures, by their paths from the folder of the page. */
+/** The page, its second page if it has one, its pictures and its trace files, by their paths from the folder of the page. */
 export function writePage(subject: Subject): ReadonlyMap<string, string> {
   const { file, claims, variants = [] } = subject;
   const placesByName = placeClaims(claims.map(({ claim }) => claim));
   const places = new Map(claims.map((one) => [identify(one), placesByName.get(one.claim.name)!]));
   const linkTo = linkWithin(subject, places);
-  const book: Book = { file, draw: subject.draw, pictures: new Map(), code: new Map() };
+  const book: Book = { file, draw: subject.draw, pictures: new Map(), runs: new Map(), code: new Map() };
   const writeSection = (one: Explained): readonly string[] => {
     const place = places.get(identify(one))!;
     const heading = writeHeading(2, nameInFull(one), place);
@@ -64,7 +64,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
   ];
   const pictures = [...book.pictures].map(([svg, picture]) => [`${file}/${picture.file}.svg`, svg] as const);
   if (subject.hasSecondPage !== true)
-    return new Map([[`${file}.md`, join([...main, ...details, ...writeNotation(subject)])], ...pictures]);
+    return new Map([[`${file}.md`, join([...main, ...details, ...writeNotation(subject)])], ...pictures, ...book.runs]);
 
   const sections: readonly Aside[] = [
     ...asides.map((one) => ({ place: places.get(identify(one))!, title: escapeText(nameInFull(one)) })),
@@ -80,7 +80,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
     `This page continues [the invariants of ${escapeText(subject.title)}](${file}.md). That page has the main promises, and explains [the signs in the formulas](#notation).`,
     ...details,
   ];
-  return new Map([...linkPages(file, [join(first), join(second)], sections), ...pictures]);
+  return new Map([...linkPages(file, [join(first), join(second)], sections), ...pictures, ...book.runs]);
 }
 
 function join(parts: readonly string[]): string {

@@ -4,12 +4,17 @@ import type { Trace } from "../../checker/index.ts";
 import { describeLongRun } from "../text/claims.ts";
 import { counted, listed } from "../text/words.ts";
 import { escapeText, writeBlock, writeCode } from "./markdown.ts";
-import { writeReason } from "./reason.ts";
-import { tellTrace } from "./story.ts";
-import { type Break, type Explained, type Explored, listFailures } from "./subject.ts";
+import { writeQuote, writeReason } from "./reason.ts";
+import { tellTrace } from "./story/story.ts";
+import { type Break, type Explained, type Explored, listFailures, type SavedRun } from "./subject.ts";
 
-/** Markdown: the picture of a run, and the paragraphs that belong to it. */
-export type ShowRun = (trace: Trace, title: string, more: readonly string[]) => readonly string[];
+/** Markdown: the picture of a run, with `more` paragraphs below it, and a `story` above it. */
+export type ShowRun = (
+  trace: Trace,
+  title: string,
+  more: readonly string[],
+  story?: readonly string[],
+) => readonly string[];
 
 /** Nobody follows a longer counterexample in a picture. */
 const mostSteps = 300;
@@ -32,11 +37,16 @@ export function writeBreak(
   ];
 }
 
-/** Markdown: one counterexample, if the claim is violated anywhere. */
+/**
+ * Markdown: one counterexample, if the claim is violated anywhere.
+ *
+ * @param save - adds a trace file to the page, and returns its path
+ */
 export function writeFailure(
-  { claim, counterexample }: Explained,
+  { claim, predicate, counterexample }: Explained,
   all: readonly Explored[],
   show: ShowRun,
+  save: (text: string) => string,
 ): readonly string[] {
   const failures = listFailures(all, claim.name);
   const shown = failures.find(({ explored }) => explored === counterexample?.explored) ?? failures[0];
@@ -48,19 +58,30 @@ export function writeFailure(
   const premises = finding.claimed ? "**within its premises**" : "outside its premises";
   const where = `**Where it breaks.** ${scenario}, ${explored.isChanged === true ? "with a changed reducer" : premises},`;
   if (counterexample === undefined) return [`${where} it is violated.`, ...commands];
-  const { trace, story, needs, address, mayBeLonger } = counterexample;
+  const { trace, story, needs, address, mayBeLonger, saved, durable } = counterexample;
   const steps = counted(trace.steps.length, "step");
-  const told = [story === undefined ? escapeText(tellTrace(trace)) : writeReason(story), escapeText(needs ?? "")];
+  const told = [writeReason(story ?? ""), escapeText(needs ?? "")];
   const tell = (opening: string): string => [opening, ...told].filter((part) => part !== "").join(" ");
+  const about = [claim.reason ?? "", predicate.code, ...predicate.helpers].join("\n");
+  const events = story === undefined ? tellTrace(trace, about) : [];
   if (trace.steps.length > mostSteps)
-    return [tell(`${where} a counterexample has ${steps}: too many to draw.`), ...commands];
+    return [tell(`${where} a counterexample has ${steps}: too many to draw.`), ...events, ...commands];
   const shortest = trace.repeatsFrom === undefined && mayBeLonger !== true ? "shortest " : "";
+  const onDisk = durable === undefined ? [] : ["Only this survives a crash:", ...writeQuote(durable)];
+  const more = [
+    ...(address === undefined ? [] : [writePlayComment(address)]),
+    ...(saved === undefined ? commands : writeSavedRun(saved, save(saved.text), command)),
+  ];
   return [
     tell(`${where} a ${shortest}counterexample has ${steps}.`) + describeEnd(trace),
-    ...show(trace, `A counterexample: ${explored.name}`, [
-      ...(address === undefined ? [] : [writePlayComment(address)]),
-      ...commands,
-    ]),
+    ...show(trace, `A counterexample: ${explored.name}`, more, [...events, ...onDisk]),
+  ];
+}
+
+function writeSavedRun({ writeCommand }: SavedRun, file: string, search: string | null): readonly string[] {
+  return [
+    `Play [this run](${file}) step by step${search === null ? "" : ", or search for it again"}:`,
+    writeBlock("sh", [writeCommand(file), ...(search === null ? [] : [search])].join("\n")),
   ];
 }
 

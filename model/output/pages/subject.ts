@@ -69,6 +69,17 @@ export interface Counterexample {
   readonly needs?: string | undefined;
   /** Its address in the explorer, for a site that contains the explorer. */
   readonly address?: string | undefined;
+  /** The run as a trace file, for a page that has no explorer beside it. */
+  readonly saved?: SavedRun | undefined;
+  /** The lines that say what survives a crash, if a process restarts from its disk in this run. */
+  readonly durable?: Quoted | undefined;
+}
+
+/** A trace file that is written beside the pictures. */
+export interface SavedRun {
+  readonly text: string;
+  /** The command that plays the file, given its path from the folder of the page. */
+  writeCommand(file: string): string;
 }
 
 /** A small change of the reducer, and a run in which the changed reducer violates a claim within its premises. */
@@ -122,6 +133,12 @@ export interface Explained {
   /** Set if its section stands on the second page. */
   readonly isAside?: boolean;
   readonly teaching?: Teaching | undefined;
+  /** The lines of a user's files that the reason names. */
+  readonly lines?: Teaching["lines"];
+  /** The built-in algorithm whose reason this is, if the page is about a copy of it. */
+  readonly reasonFrom?: string | undefined;
+  /** Set if the predicate on a user's page is one of ours. */
+  readonly isImported?: boolean;
   readonly counterexample?: Counterexample | undefined;
   /** The faults under which it is undecided, but a long run does not meet it, or a way back exists within bounds. */
   readonly outlooks?: readonly {
