@@ -22,7 +22,7 @@ test("The short search finds the two leaders of a lease that a restart forgets",
   expect(result.scenario).toMatchObject({ restarts: 1, partitions: 1 });
 });
 
-test("If it does not get that far, the graph for all terms keeps the claim open", async () => {
+test("If it does not get that far, the claim stays open", async () => {
   const result = await decide("./lease-with-bug.ts", { plain: 1 });
   expect(judge(result).outcome).toBe("open");
   const open = result.promises.filter(({ verdict }) => verdict !== "holds");
@@ -31,4 +31,10 @@ test("If it does not get that far, the graph for all terms keeps the claim open"
 
 test("The correct lease passes with the same shares", async () => {
   expect(judge(await decide("./lease.ts", { plain: 1 })).outcome).toBe("passed");
+});
+
+test("A correct lease stays open if its searches under two faults do not end", async () => {
+  const { promises } = await decide("./lease.ts", { plain: 1, graph: 60_000, whole: 1, further: 1, patience: 0 });
+  const first = promises.find(({ claim, verdict }) => claim === "at most one leads" && verdict !== "holds");
+  expect(first).toMatchObject({ crisis: "crash and partition", verdict: "undecided" });
 });

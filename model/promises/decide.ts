@@ -7,7 +7,7 @@
  *    one term answers most of these at once.
  * 3. If a claim gets no yes, a longer hunt follows. The claim can no longer pass, and each further failure would take many
  *    seconds. So it is given up, unless that question was about a slow network, which is harder than all others.
- * 4. The claims about states and steps get short searches under a crash with a partition, and under a failing link.
+ * 4. A claim about states or steps also needs a yes under a crash with a partition, and under a failing link, as in `matrix`.
  * 5. Among three processes, one vote from another process is a majority, so no yes has tested how votes are counted. A
  *    last hunt tries the claims about states and steps with five.
  *
@@ -98,7 +98,7 @@ export function* decidingPromises(
     const unproved = alike.filter((claim) => findYesForAll(work, claim) === undefined);
     yield* hunt(work, unproved, "long");
   }
-  for (const question of listCombinations(setting)) yield* searchCombination(work, question);
+  for (const question of listCombinations(setting)) yield* askCombination(work, question);
   const ofSafety = claims.filter((claim) => !isLiveness(claim));
   yield* hunt(work, ofSafety, "large");
   const isInterrupted = options.signal?.aborted === true;
@@ -155,40 +155,21 @@ function* huntWhereNeeded(work: Work, claim: Claim): Generator<Progress, void> {
   yield* hunt({ ...work, setting, options }, [claim], "first");
 }
 
-/**
- * The searches under a combination of faults. They need not end. But if the graph for all terms has decided a claim under
- * single faults, and now has a state that breaks it, the claim stays open. Yields progress.
- */
-function* searchCombination(work: Work, question: Question): Generator<Progress, void> {
+/** Asks for the claims without a yes for all faults. One that stays open gets a search for a run. Yields progress. */
+function* askCombination(work: Work, question: Question): Generator<Progress, void> {
   const { setting, options } = work;
-  const { crisis, scenario } = question;
-  const unproved = question.claims.filter((claim) => findYesForAll(work, claim) === undefined).map(dropWitness);
+  const unproved = question.claims.filter((claim) => findYesForAll(work, claim) === undefined);
   if (unproved.length === 0 || isOver(work)) return;
-  work.onStage(crisis);
-  const common = { ...options, triesRequests: setting.requests === undefined };
-  const suited = unproved.filter((claim) => hasYesOfGraph(work, claim) && listOpen(work, claim).length === 0);
-  const graphs = new EpochGraphs();
-  const manner = { effort: "graph", graphs, findsDeadEnd: false, findsGrowth: false } as const;
-  const model = changed(setting.model, { claims: suited });
-  const graph = suited.length === 0 ? undefined : yield* answering(model, scenario, { ...common, ...manner });
-  if (graph !== undefined) work.hunts.push(graph);
-  const left = unproved.filter((claim) => !suited.includes(claim) || isOpenIn(graph!, claim.name));
-  const search = isOver(work) ? null : yield* searchEarly(setting.model, left, scenario, common);
-  if (search === null) return;
-  work.hunts.push(search);
-
-  // A graph that was too large, or that the tracker gave up, says nothing.
-  const isWhole = graphs.listRefusals({ ...scenario, requests: Math.max(1, scenario.requests) }).length === 0;
-  const doubted = left.filter((claim) => isWhole && suited.includes(claim) && isOpenIn(search, claim.name));
-  if (doubted.length === 0 || isOver(work)) return;
-  work.questions.push({ ...question, claims: doubted });
-  work.answers.push({ question, claims: doubted.map(({ name }) => name), decision: graph! });
-  yield* hunt(work, doubted, "long");
-}
-
-function hasYesOfGraph({ answers }: Work, { name }: Claim): boolean {
-  const verdicts = answers.flatMap(({ decision }) => decision.verdicts);
-  return verdicts.some(({ claim, decidedBy }) => claim === name && decidedBy === "representatives");
+  work.onStage(question.crisis);
+  const isOpen = (claim: Claim): boolean => listOpen(work, claim).length > 0;
+  const asked = { ...question, claims: unproved.filter((claim) => !isOpen(claim)) };
+  work.questions.push(asked);
+  yield* ask(work, asked);
+  if (isOver(work)) return;
+  const manner = { ...options, triesRequests: setting.requests === undefined };
+  const search = yield* searchEarly(setting.model, unproved.filter(isOpen).map(dropWitness), question.scenario, manner);
+  if (search !== null) work.hunts.push(search);
+  yield* hunt(work, asked.claims.filter(isOpen), "long");
 }
 
 /** Asks for those claims of a question that still need it. Yields progress. */

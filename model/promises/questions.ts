@@ -73,8 +73,8 @@ export function listQuestions(setting: Setting): readonly Question[] {
 }
 
 /**
- * The further rows of a matrix that combine faults, with the claims about states and steps that are promised there. A pass
- * needs no yes in them. But a search finds runs of many exactly timed steps, which random runs miss.
+ * The further rows of a matrix that combine faults, with the claims about states and steps that are promised there. A bug
+ * in them may need many exactly timed steps, so random runs are not enough.
  */
 export function listCombinations(setting: Setting): readonly Question[] {
   const { model } = setting;

@@ -11,7 +11,6 @@ import { type Limits, usualMostStates } from "../state-space/limits.ts";
  * - `check`: a single question. `maxStates` limits every search
  * - `promise`: one of the questions of a plain `check`, which must end soon even if it stays open. `maxStates` as above
  * - `mixed`, `further mixed` and `long mixed`: only a hunt under the `mixtures`, and a short search for a shorter run
- * - `graph`: only the first levels and a small graph for all terms
  * - `cell`: one of the many questions of a table. `maxStates` scales every share, and some searches go far beyond it
  * - `glance`: the same, but no search goes beyond it
  * - `early`: only the hunt and a few seconds breadth first, to report a common bug before a table is begun
@@ -24,7 +23,6 @@ export type Effort =
   | "mixed"
   | "further mixed"
   | "long mixed"
-  | "graph"
   | "cell"
   | "glance"
   | "early"
@@ -112,7 +110,6 @@ export function measureEffort({ maxStates = usualStatesOfACell }: Limits): numbe
 export function chooseBudget(effort: Effort, { maxStates }: Limits): Budget {
   if (effort === "check") return maxStates === undefined ? ofCheck : limitCheck(maxStates);
   if (effort === "promise") return maxStates === undefined ? ofPromise : limitPromise(maxStates);
-  if (effort === "graph") return { ...limitMixtures(ofPromise, maxStates), graph: maxStates ?? 500_000 };
   if (effort === "mixed" || effort === "long mixed") return limitMixtures(ofMixtures, maxStates);
   if (effort === "further mixed") return limitMixtures(ofFurtherMixtures, maxStates);
   const states = maxStates ?? usualStatesOfACell;

@@ -108,11 +108,6 @@ const shortPlans: Readonly<Partial<Record<Effort, Plan>>> = {
   ],
   "further mixed": planOfLongHunt,
   "long mixed": planOfLongHunt,
-  graph: [
-    [searchFirstLevels, "required"],
-    [examineEpochs, "once"],
-    [searchAllTerms, "required"],
-  ],
   early: [
     [searchFirstLevels, "once"],
     [huntBriefly, "once"],

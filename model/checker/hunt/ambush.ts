@@ -3,7 +3,7 @@
  *
  * @remarks
  * With a leader in place, most steps are heartbeats, and a fault among them changes nothing. The longer the timers, the
- * less likely a random fault is to hit the one step that matters. An ambush does not depend on their length:
+ * less likely a random fault is to hit the one step that matters. An ambush waits for that step:
  *
  * 1. Once there is a leader, one process is cut off, or loses its messages.
  * 2. The cut may heal just as a process times out, so that its messages arrive.
