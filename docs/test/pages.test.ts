@@ -6,21 +6,16 @@ import { snippetsOfPage } from "./snippets.ts";
 const algorithms = readdirSync(new URL("../algorithms", import.meta.url)).map((page) => `docs/algorithms/${page}`);
 /** The pages with programs beside those on algorithms. */
 const guides = [
-  "docs/reference/hosts/own-host.md",
-  "docs/reference/checker/unfinished.md",
-  "docs/reference/checker/large-models.md",
-  "docs/reference/checker/reducers.md",
-  "docs/reference/checker/ports.md",
-  "docs/reference/checker/other-languages.md",
-  "docs/reference/checker/replicated-logs.md",
-  "docs/reference/hosts/own-adapter.md",
-  "docs/reference/hosts/may-lead.md",
-  "docs/reference/hosts/processes.md",
-  "docs/reference/hosts/other-algorithms.md",
-  "docs/reference/hosts/transports.md",
-  "docs/reference/hosts/memory.md",
-  "docs/reference/checker/own-proof.md",
   "docs/reference/checker/documenting.md",
+  "docs/reference/checker/large-models.md",
+  "docs/reference/checker/other-languages.md",
+  "docs/reference/checker/proofs.md",
+  "docs/reference/checker/replicated-logs.md",
+  "docs/reference/checker/unfinished.md",
+  "docs/reference/hosts/own-adapter.md",
+  "docs/reference/hosts/own-host.md",
+  "docs/reference/hosts/processes.md",
+  "docs/reference/hosts/transports.md",
 ];
 const pages = ["README.md", ...guides, "docs/reference/costs.md", ...algorithms];
 
