@@ -3,10 +3,10 @@ import { recogniseCopies } from "./copies.ts";
 /** An error or a warning of a host. Programs can rely on its code. */
 export class HostError extends Error {
   /**
-   * `address`, `algorithm`, `certificate`, `closed`, `commit-unknown`, `database`, `disk-damaged`, `disk-foreign`,
-   * `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `job`, `listen`, `locked`, `log`,
-   * `members`, `message`, `no-browser`, `no-leader`, `option`, `order`, `parameters`, `record`, `store`, `tick`,
-   * `transaction`, `transport`, `version` or `work-stuck`.
+   * `address`, `algorithm`, `certificate`, `clock`, `closed`, `commit-unknown`, `database`, `disk-damaged`,
+   * `disk-foreign`, `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `job`, `listen`,
+   * `locked`, `log`, `members`, `message`, `no-browser`, `no-leader`, `option`, `order`, `parameters`, `record`,
+   * `refused`, `store`, `tick`, `transaction`, `transport`, `version` or `work-stuck`.
    */
   readonly code: string;
   /** In `onError` and `onWarning`: `true` if this process has left the election for good, `false` if it goes on. */

@@ -10,8 +10,8 @@ import { isPassedOver, openPostgresProject } from "./recipes/postgres-project.ts
 import { hasOutput, stop, waitForText } from "./recipes/project.ts";
 
 const page = "production/before-production.md";
-const [askLeader, askToResign, askMetrics, askLive, sendSignal] = readBlocks(page, "sh");
-const [leaderAnswer, resignAnswer, metricsAnswer, liveAnswer] = readBlocks(page, "text");
+const [askLeader, askToResign, askMetrics] = readBlocks(page, "sh");
+const [leaderAnswer, resignAnswer, metricsAnswer] = readBlocks(page, "text");
 const [probes, script, onSignal] = readBlocks(page, "js");
 const service = patched(
   readRecipe("guides/keep-a-leader.md", "The program"),
@@ -38,8 +38,8 @@ test.skipIf(isPassedOver)("From a shell, one sees who leads and whether it is al
 
   expect(await project.run(askLeader!)).toSatisfy((text: string) => hasOutput(text, leaderAnswer!));
   expect(await askProcess(0, askMetrics!)).toBe(metricsAnswer);
-  expect(await askProcess(0, askLive!)).toBe(liveAnswer);
-  expect(await askProcess(0, askLive!.replace("live", "ready"))).toBe(liveAnswer);
+  for (const path of ["live", "ready"])
+    expect(await askProcess(0, `curl -sS --max-time 5 http://127.0.0.1:9464/${path}`)).toBe("true\n");
 
   expect(await project.run(askToResign!.replace("resign", "resgin"), 1)).toContain("Error: usage");
   expect(await project.run(askLeader!.replace("export", "misspelt"), 1)).toBe("no live leader was seen\n");
@@ -49,7 +49,7 @@ test.skipIf(isPassedOver)("From a shell, one sees who leads and whether it is al
   expect(await askProcess(0, askMetrics!)).toMatch(/ 0\n$/);
 
   first.printed = "";
-  await project.run(`PID=${second.child.pid}\n${sendSignal}`);
+  await project.run(`kill -USR2 ${second.child.pid}`);
   await waitForText([first], "wrote batch");
 
   // A probe that keeps its connection must not hold up the end.
