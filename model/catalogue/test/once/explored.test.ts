@@ -27,7 +27,18 @@ const settings = {
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings;
 
-describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
+/** In the settings that name no clock, both clocks are behind the record, so epochs are counted. */
+const expectedStates: Record<Name, number> = {
+  "one slot": 4_165,
+  "one slot, with takeOver": 10_847,
+  "two slots": 5_948,
+  "two slots, with takeOver": 5_948,
+  "two slots, the first clock ahead": 5_948,
+  "two slots, the second clock ahead": 5_698,
+  "one slot, with takeOver and one clock ahead": 10_847,
+};
+
+describe("every claim holds and has its witness, in the expected number of states", { tags: "long" }, () => {
   for (const name of Object.keys(settings) as Name[]) {
     test(name, { tags: name === "one slot" ? ["gate"] : [] }, () => {
       const model = anyModel(createOnceModel(once, settings[name]));
@@ -38,7 +49,7 @@ describe("every claim holds and has its witness, in as many states as the page s
         expect.arrayContaining(model.claims.flatMap(({ name, witness }) => [name, witness!.name])),
       );
       expect(exhaustive).toBe(true);
-      expect(page).toContain(`| ${name} | ${settings[name].writes} | ${states.toLocaleString("en")} |`);
+      expect(states).toBe(expectedStates[name]);
       // The naive checker takes several times as long.
       if (name === "one slot" || "clocks" in settings[name])
         expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
@@ -123,9 +134,10 @@ describe("a planted mistake is detected", { tags: "long" }, () => {
   });
 });
 
-test("each claim has a planted mistake, and stands on the page with its witness", () => {
+test("each claim has a planted mistake and a witness, and stands on the page", () => {
   for (const { name, witness } of Object.values(settings).flatMap((each) => createOnceModel(once, each).claims)) {
     expect(mistakes.filter(([, , words]) => name.startsWith(words))).not.toEqual([]);
-    expect(page).toContain(`| ${name} | ${witness!.name} |`);
+    expect(witness).toBeDefined();
+    expect(page).toContain(`\n- ${name}\n`);
   }
 });

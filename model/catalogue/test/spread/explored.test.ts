@@ -17,6 +17,11 @@ import type { Setting } from "./surroundings.ts";
 const page = readFileSync(join(import.meta.dirname, "../../../../docs/invariants/hosts/spread.md"), "utf8");
 const reducers = { ...round, ...share, ...seat };
 
+/**
+ * Any process can be slow at any moment. One that "pauses" is so slow that it aborts its work, and the others may end
+ * its lease. One that "is quiet" keeps its lease, but another one coordinates beside it. One that "has a clock that is
+ * ahead" lets the epoch of its next assignment jump. "Returns", "throws" and "hangs" are what the work does.
+ */
 const settings = {
   start: { keys: ["ab", "ab"], settled: 0, kinds: [], faults: 0 },
   join: { keys: ["ab", "ab"], settled: 1, kinds: ["crashes", "is quiet", "gets no answer"], faults: 1 },
@@ -52,18 +57,28 @@ const settings = {
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";
 
+const expectedStates: Record<Name, number> = {
+  seat: 11_609,
+  start: 12_921,
+  join: 6_785,
+  pause: 30_189,
+  deployment: 5_156,
+  "two faults": 15_687,
+  "three processes": 39_115,
+  changes: 11_392,
+  "new processes": 10_226,
+  "odd key": 1_423,
+  clocks: 5_810,
+  "bad work": 9_078,
+};
+
 function prepare(name: Name, used: typeof reducers): { readonly model: Model; readonly scenario: Scenario } {
   const model = name === "seat" ? createSeatModel(used, 4) : createSpreadModel(used, settings[name]);
   const requests = name === "seat" ? 0 : settings[name].faults;
   return { model: anyModel(model), scenario: { ...calmScenario, nodes: 1, timing: "asynchronous", requests } };
 }
 
-function describeSetting({ keys, settled, kinds, faults, isCoarse, areNew, prefersLast }: Setting): string {
-  const faulty = faults === 0 ? "none" : `${faults} of: ${kinds.join(", ")}`;
-  return `| ${keys.join(", ")} | ${keys.length - settled}${areNew ? ", new" : ""}${prefersLast ? ", preferred" : ""} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
-}
-
-describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
+describe("every claim holds and has its witness, in the expected number of states", { tags: "long" }, () => {
   for (const name of ["seat", ...Object.keys(settings)] as Name[]) {
     test(name, { tags: name === "seat" || name === "start" ? ["gate"] : [] }, () => {
       const { model, scenario } = prepare(name, reducers);
@@ -71,10 +86,7 @@ describe("every claim holds and has its witness, in as many states as the page s
       expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
       expect([verdicts.length, exhaustive]).toEqual([2 * model.claims.length, true]);
       expect(exploreNaively({ ...model, claims: [] }, scenario)).toMatchObject({ states, transitions });
-      const count = states.toLocaleString("en");
-      expect(page).toContain(
-        name === "seat" ? `4 writes and ${count} states` : `${describeSetting(settings[name])} ${count} |`,
-      );
+      expect(states).toBe(expectedStates[name]);
     });
   }
 });
@@ -179,11 +191,12 @@ describe("a planted mistake is detected", { tags: "long" }, () => {
   });
 });
 
-test("each claim has a planted mistake, and stands on the page with its witness", () => {
+test("each claim has a planted mistake and a witness, and stands on the page", () => {
   for (const { name, witness } of (["seat", "start"] as const).flatMap(
     (each) => prepare(each, reducers).model.claims,
   )) {
     expect(mistakes.filter(([, , words]) => name.startsWith(words))).not.toEqual([]);
-    expect(page).toContain(`| ${name} | ${witness!.name} |`);
+    expect(witness).toBeDefined();
+    expect(page).toContain(`\n- ${name}\n`);
   }
 });
