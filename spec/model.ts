@@ -33,6 +33,18 @@ export interface Model<V extends Vocabulary = Vocabulary> {
   /**
    * The process that stands for a store, such as a database, and never leads. The crisis *leader crash* spares it, and
    * *store crash* stops only it.
+   *
+   * @remarks
+   * The premise `leaderCrash` covers a crash of the store for a safety claim, but not for a liveness claim. To promise
+   * liveness without the store, add `storeCrash`. That premise does not cover the crash of a client.
+   *
+   * A scenario such as `--crashes 1` lets the store stop, too. If the counterexample of a liveness claim stops it, the
+   * checker searches the promised runs separately. `check --claimed` gives the verdict on those runs. Without that
+   * option, the violation fails the check, and is marked as not promised.
+   *
+   * Under a restart, a plain `check` and `matrix` assume for liveness that the crashed process does restart. Under
+   * amnesia it may then also keep its disk. A single scenario assumes that a client restarts only with
+   * `--fairness returns=weak`.
    */
   readonly store?: ProcessId;
   /** Where names of processes occur in values. Declare it only if the processes are interchangeable. */

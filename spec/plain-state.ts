@@ -8,7 +8,12 @@ import type { Vocabulary } from "./vocabulary.ts";
  * @remarks
  * The model checker and the hosts keep only the plain data between two steps. The protocol, its claims and the other
  * functions of the model get decoded states. Traces and logs show the plain data. The model checker refuses a pair of
- * functions that loses a field.
+ * functions that loses a field. It cannot see private `#fields`, and neither can a spread: let the class encode them.
+ *
+ * For XState, encode with `machine.getPersistedSnapshot` and decode with `machine.resolveState`. That does not restore
+ * history states: for a machine that has them, the checker's error shows what to use.
+ *
+ * `createRunner` takes only the protocol, and encodes nothing. There, a step must not change its state in place.
  *
  * @example
  * ```ts

@@ -59,12 +59,21 @@ test("The guide and the worked example work from the first command to the last",
   expect(complaintsAbout(written(snippets, "check-a-protocol"))).toEqual([]);
 });
 
+const twoWrites = `✗ at most one leads: violated in 4 steps
+…
+   1  ●◀─┤  │  store receives Write {version 0} from client 2
+   2  ●◀─┼──┤  store receives Write {version 0} from client 3
+   3  ├─▶●  │  client 2 receives Written {version 1} from store
+      │  ║  │                                          leads: client 2 (epoch 1)
+   4  ├──┼─▶●  client 3 receives Written {version 2} from store
+      │  ║  ║                      leads: client 2 (epoch 1), client 3 (epoch 2)`;
+
 test("The lease with a store keeps its promises, and has two leaders without compare-and-swap", {
   tags: "long",
 }, async () => {
-  const blocks = readBlocks("reference/checker/matrix.md");
-  const [program, matrix, diff, check] = blocks.filter(({ language }) => language !== "text");
-  const run = (file: string, { code }: Block): Promise<Recording> => {
+  const blocks = readBlocks("reference/checker/protocols.md");
+  const [program, matrix] = blocks.slice(blocks.findIndex(({ code }) => code.includes("interface Lease ")));
+  const run = (file: string, { code }: Pick<Block, "code">): Promise<Recording> => {
     writeFileSync(join(directory, "lease.ts"), file);
     return recorded(code.split(" ").slice(2), { algorithms: registry, directory });
   };
@@ -74,10 +83,14 @@ test("The lease with a store keeps its promises, and has two leaders without com
   // Without a terminal, the rows come in the order in which they finish.
   expect(correct.out.split("\n")).toEqual(expect.arrayContaining(matrix!.shown!.split("\n")));
 
-  const edited = applyDiff(program!.code, diff!.code);
-  const broken = await run(edited, check!);
+  const edited = applyDiff(
+    program!.code,
+    "-  const isCurrent = message.version === state.version;\n+  const isCurrent = true;",
+  );
+  const code = "npx interregnum check ./lease.ts --crisis calm --claim at-most-one-leads --trace short";
+  const broken = await run(edited, { code });
   expect(broken.status).toBe(1);
-  expect(broken.out).toMatch(makePattern(check!.shown!, false));
+  expect(broken.out).toMatch(makePattern(twoWrites, false));
 
   const snippets = [program!.code, edited].map((code, i) => ({ where: `lease ${i}`, code }));
   expect(complaintsAbout(written(snippets, "store"))).toEqual([]);
