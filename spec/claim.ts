@@ -139,6 +139,14 @@ export interface About<V extends Vocabulary, H = undefined> {
   readonly mayForget?: boolean;
   /** Set it to 2 if the claim only compares the order of epochs. It can then be decided while epochs drift apart. */
   readonly saturation?: number;
+  /**
+   * Why the claim holds, for the page of `interregnum docs`.
+   *
+   * @remarks
+   * The name of another claim in “curly quotation marks” becomes a link. For a function's name or an expression in
+   * backticks, the page quotes up to 40 lines. That code must occur exactly once in your file, or else in its imports.
+   * A claim that a copy imports gets the reason of the original, unless you give it one.
+   */
   readonly reason?: string;
   readonly source?: string;
 }

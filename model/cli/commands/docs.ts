@@ -1,4 +1,9 @@
-/** `interregnum docs`: writes the page of invariants of a protocol. */
+/**
+ * `interregnum docs`: writes the page of invariants of a protocol. It replaces only a page that it wrote itself.
+ *
+ * Recovery gets at most the default effort, even with a higher `--max-states`. Unlike the pages of the built-in algorithms,
+ * this one tries no changes of the reducer.
+ */
 
 import { findTitle } from "../../../spec/titles.ts";
 import { InputError } from "../../checker/index.ts";

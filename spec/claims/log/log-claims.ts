@@ -36,9 +36,15 @@ import {
  * The list includes {@link oneLeaderPerEpoch}. The protocol's `leadership` says who leads. If `read` returns anything
  * but a {@link Replica}, the check ends with the error `claim-answer`.
  *
+ * A process that can never restart counts as having every entry, so only a scenario with a restart tests the disk.
+ * “Leaders have what is committed” is not tested in a scenario without an election after a commit.
+ *
+ * For relative epochs, add `relativeEpochs: true` to each claim if `read` only copies terms. Symmetry is refused if
+ * entries name processes.
+ *
  * @param read - reads the state of one process. For a crashed process, that is the state in which it would restart
  * @param matchIndex - reads from the state of a leader the last index that it knows each follower to have. It adds the
- * claim that these never fall
+ * claim that these never fall. A missing follower counts as removed, and may return with any index, so give 0 for none
  * @throws TypeError if an argument is no function
  *
  * @example

@@ -1,4 +1,9 @@
-/** `matrix --expect`: compares the table of one protocol with a file, as a snapshot test does, or writes that file. */
+/**
+ * `matrix --expect`: compares the table of one protocol with a file, as a snapshot test does, or writes that file.
+ *
+ * The comparison searches within the recorded bounds, and tests again that they have room for the faults and for a second
+ * election. It also looks for violations beyond them, but its searches for recovery are shorter there.
+ */
 
 import { atMostOneLeads } from "../../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
