@@ -5,7 +5,7 @@ import { requirementsByName } from "../../impl/hosts/test/algorithms/requirement
 import { registry } from "../../model/catalogue/registry.ts";
 import type { Capability } from "../../spec/host-requirements.ts";
 
-const page = "../reference/hosts/other-algorithms.md";
+const page = "../reference/hosts/own-host.md";
 const capabilities: readonly Capability[] = ["failover", "rising epochs", "restart of all"];
 
 function describeRequirements({ needs, lacks }: Requirements): string {

@@ -57,7 +57,7 @@ describe("createElector", () => {
     const [what, remedy] = both[1]!.notes[0]!.message.split("\n");
     expect(what).toContain("process b refuses messages of process a, such as one of type AppendEntries");
     expect(remedy).toContain("Give every process an isMessage that accepts");
-    const page = readFileSync(new URL("../../docs/reference/hosts/other-algorithms.md", import.meta.url), "utf8");
+    const page = readFileSync(new URL("../../docs/reference/hosts/own-host.md", import.meta.url), "utf8");
     expect(page).toContain(`\n${what}\n`);
   });
 

@@ -156,7 +156,13 @@ export class MemoryCluster {
     throw new RangeError(`there is no process ${id} in this cluster: name one of ${ids}`);
   }
 
-  /** Lets this many ticks pass: a number of at least 0. */
+  /**
+   * Lets this many ticks pass: a number of at least 0.
+   *
+   * @remarks
+   * No promise settles meanwhile. So if you advance many ticks at once, async work cannot end, and its process gives up
+   * the lead after one tick without waiting for it. In the rules for the work, four ticks stand for a second.
+   */
   advance(ticks: number): void {
     this.#agenda.advance(ticks);
   }

@@ -284,7 +284,12 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     this.#lifecycle.resign();
   }
 
-  /** Stops the process normally: at once if no work runs, and otherwise when it has ended. */
+  /**
+   * Stops the process normally: at once if no work runs, and otherwise when it has ended.
+   *
+   * @remarks
+   * It waits for the work for at most one real second.
+   */
   close(): Promise<void> {
     const closed = this.#lifecycle.close();
     if (this.#lifecycle.isDraining) {

@@ -3,11 +3,17 @@ import { createSecureContext } from "node:tls";
 import { HostError } from "../portable/error.ts";
 import { type Address, isLoopback } from "./addresses.ts";
 
-/** The certificate and key of a process, and the authority that it trusts, all in PEM. */
+/**
+ * The certificate and key of a process, and the authority that it trusts, all in PEM.
+ *
+ * @remarks
+ * If a certificate has extended key usages, they must include `serverAuth` and `clientAuth`. Every certificate of the
+ * authority admits its process, even before the others list it.
+ */
 export interface Credentials {
   /**
    * It must name the process N: by `process-N` as its common name, or by a subject alternative name that is N,
-   * `process-N`, or the host of its address if no other process has that host.
+   * `process-N`, or the host of its address if no other process has that host. Wildcards do not count.
    */
   readonly cert: string | Buffer;
   readonly key: string | Buffer;

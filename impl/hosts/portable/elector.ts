@@ -159,6 +159,9 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
    * A request that gives up the lead, such as `{ type: "transfer", to }`, acts as `resign` does: the signal aborts, and
    * the algorithm gets the request when the work has ended. A transfer to a process that is not connected,
    * or whose `mayLead` is `false`, is ignored.
+   *
+   * If the successor does not take over, the old leader offers the lead to another process after 3¼ ticks, as it does
+   * after `resign`. If that fails too, an ordinary election follows. `close` makes only one offer.
    */
   ask(request: unknown): void {
     try {

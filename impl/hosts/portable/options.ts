@@ -25,7 +25,20 @@ import { standard } from "./standard.ts";
 
 /** The options of one process of an election that do not depend on its transport and storage. */
 export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
-  /** A model of this package, or your own. @defaultValue Raft with PreVote and CheckQuorum */
+  /**
+   * A model of this package, or your own.
+   *
+   * @remarks
+   * With this option, the list of processes is fixed. In an algorithm without failover, a process that stops ends the
+   * election.
+   *
+   * After a stop of all, one right clock among the voters of the first leader keeps the epochs rising. There are
+   * exceptions. With a lease, only the clock of the first process counts. With Viewstamped Replication, one wrong clock
+   * can lower the epochs after all files were lost. With Stoller's algorithm and the token ring, a process that starts
+   * alone elects itself by its own clock. With Paxos, a process whose clock is behind can continue a restored lead
+   * until the others have skipped to their clocks.
+   * @defaultValue Raft with PreVote and CheckQuorum
+   */
   readonly algorithm: Pick<
     Model<V>,
     "protocol" | "parameters" | "configurations" | "epochs" | "hostEpochs" | "requests" | "plainState" | "isMessage"
@@ -33,6 +46,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /**
    * Validates a message of your `algorithm`. Each of our models and each copy has such a test, except `raft-log`, whose
    * log needs a host that applies it.
+   *
+   * @remarks
+   * A message that fails the test is lost, and counts in `counters.refused["not a message"]`. Messages of a process to
+   * itself are not tested. Without an `algorithm`, this option is refused.
    * @defaultValue the `isMessage` of the model
    */
   readonly isMessage?: MessageTest<V>;
@@ -65,6 +82,8 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    *
    * @remarks
    * With it, epochs do not follow the clock. They then repeat if the stored state is lost or restored from a backup.
+   *
+   * A token ring with `regenerate: false` can begin only in epoch 0, so it needs `firstEpoch: 0`.
    * @defaultValue from the clock, so that epochs rise even if all disks are lost
    */
   readonly firstEpoch?: number;
@@ -76,6 +95,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * @remarks
    * It needs the default algorithm without `leaderLease`, and TCP or a transport with `isRefused`. Processes may differ
    * in it, so it can change in a rolling restart.
+   *
+   * A new leader still needs a majority, so one follower with a broken link cannot depose a leader. A leader steps down
+   * at once if a majority of the ports refuse it, or if its own address begins to refuse. So a proxy that restarts can
+   * cost a healthy leader the lead. The option has no effect without `preVote`.
    * @defaultValue `false`
    */
   readonly allowTwoLeadersOnDisconnect?: boolean;

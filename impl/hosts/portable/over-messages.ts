@@ -17,6 +17,9 @@ import type { Channel, ChannelListener, Transport, TransportHost } from "./trans
  * @remarks
  * Both functions may return promises. If `listen` takes 25 seconds, `createElector` throws. Other texts on the same
  * network are ignored, but not those of another election with the same names.
+ *
+ * For a process that has stopped, `send` may throw or reject, but it must not throw later, for example in a timer. The
+ * host drops a message that is older than 4 ticks, or half a second if that is longer.
  */
 export interface Messages {
   /**

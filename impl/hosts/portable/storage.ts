@@ -29,7 +29,8 @@ export interface Storage {
   close?(): void | Promise<void>;
   /**
    * Appends a line, with its line break, to a log for `interregnum validate`. Each boot has a log with a new name. If
-   * this fails, that log ends, and the election continues. Without this function, nothing is logged.
+   * this fails, that log ends, and the election continues. Without this function, nothing is logged. You must limit the
+   * size of the logs yourself.
    */
   appendLog?(name: string, line: string): unknown;
 }

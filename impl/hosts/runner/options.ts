@@ -40,15 +40,44 @@ export interface RunnerClock {
 export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
   /** One of our algorithms, such as `raft`, or your own protocol. */
   readonly protocol: Protocol<V>;
-  /** This process, all processes in the same order everywhere, and the parameters. */
+  /**
+   * This process, all processes in the same order everywhere, and the parameters.
+   *
+   * @remarks
+   * Runners compare their lists and parameters, and ignore a process that differs, with a warning. With a lease, only
+   * the first process of the list counts, and with a ring without failover, only who follows whom. The lists of
+   * `raft-log` may differ unless its `membership` is `"fixed"`. Of our parameters, only `log`, `logs`, `maxEntries`
+   * and the `voters` of such a `raft-log` may differ.
+   *
+   * A runner that has met a process with other settings takes part only while a majority has its own. While it waits,
+   * it names no leader and keeps your requests.
+   */
   readonly cluster: NoInfer<PartialCluster<V>>;
-  /** Sends one line of text to the `receive` of another process. If it throws or rejects, the message is lost. */
+  /**
+   * Sends one line of text to the `receive` of another process. If it throws or rejects, the message is lost.
+   *
+   * @remarks
+   * The runner answers the greeting of an unlisted process, so `to` can be an id that is not in the list.
+   */
   readonly send: (to: ProcessId, text: string) => unknown;
-  /** Keeps the votes of this process. If it throws or rejects, the runner stops. */
+  /**
+   * Keeps the votes of this process. If it throws or rejects, the runner stops.
+   *
+   * @remarks
+   * While a call does not return, the process is paused, so a leader does not notice its successor. You get a warning
+   * after 10 seconds. Up to 10,000 messages wait, and further ones are lost. The runner refuses a text that is damaged,
+   * or belongs to another process, protocol or host.
+   */
   readonly storage: RunnerStorage;
   /** Gets each change of the leader or the epoch. When the runner stops, the leader becomes `null`. */
   readonly onLeader?: (leadership: Leadership) => void;
-  /** Gets the error that has stopped the runner. It is called from a timer, and by default throws the error. */
+  /**
+   * Gets the error that has stopped the runner. It is called from a timer, and by default throws the error.
+   *
+   * @remarks
+   * After a transient failure of the storage, wait a moment and create a new runner. The code `duplicate` means that
+   * the others have met a later program with the same `self`.
+   */
   readonly onError?: (error: unknown) => void;
   /** Gets each warning, such as a failed `send`. The runner goes on. By default each text is printed once. */
   readonly onWarning?: (warning: HostError) => void;
@@ -62,7 +91,13 @@ export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
   readonly firstEpoch?: number;
   /** Where your own protocol stores its epochs, as in a model. Without it, they do not follow the clock. */
   readonly hostEpochs?: NoInfer<Pick<Epochs<V>, "durable" | "period" | "areMadeByFirst">> | undefined;
-  /** Replaces `Date.now`, `setTimeout` and `clearTimeout`. */
+  /**
+   * Replaces `Date.now`, `setTimeout` and `clearTimeout`.
+   *
+   * @remarks
+   * If the storage returns no promises, everything after the start is synchronous, so a simulation needs no `await`. A
+   * device without a real-time clock should set its time before it creates a runner, since epochs come from `now`.
+   */
   readonly clock?: RunnerClock;
   /** Replaces `Math.random`, which draws the timeouts. */
   readonly random?: () => number;

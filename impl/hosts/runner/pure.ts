@@ -15,6 +15,9 @@ import type { NamedCluster, NamedHosted, NamedInput, NamedTurn } from "./named.t
  * It is pure, and returns the state as plain data, followed by commands. Carry out the commands in order, and give
  * all that happens afterwards to {@link feed}. The commands always end with a `write`.
  *
+ * If the state has a `Set` or a `Map`, store it with `toJson` and `fromJson` of `interregnum`. If you lose the state or
+ * change its shape, boot again with a greater incarnation and the durable value.
+ *
  * @param incarnation - the number of this start: an integer, greater than at any earlier start of the process
  * @param durable - the value of the last `write`; leave it out at the first start
  * @throws HostError `option` if an argument is wrong

@@ -1,5 +1,5 @@
 // @module-tag long
-/** The built entry `hosts/runner` in an engine without globals, and the programs of "Write a host" as they stand there. */
+/** The built entry `hosts/runner` in an engine without globals, and the programs of own-host.md as they stand there. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -7,11 +7,10 @@ import { chromium as driver, type Page } from "playwright-core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { patched } from "../../../../../model/museum/patch.ts";
 import { freePort } from "../../ports.ts";
-import { readRecipe } from "../../recipe.ts";
 import { startProxy, type TestProxy } from "../../stores/servers/proxy.ts";
 import { chromium, chromiumOptions, installed } from "../runtimes.ts";
 import { bundled } from "../tabs.ts";
-import { connect, page, startRelay } from "./relay.ts";
+import { connect, page, programs, startRelay } from "./relay.ts";
 
 interface Peer {
   readonly name: string;
@@ -30,7 +29,7 @@ interface Hosting {
 const isInstalled = existsSync(chromium) && installed("ws/index.js") !== null;
 const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 60_000, interval: 100 });
 
-const recipe = readRecipe(page, "The peer");
+const recipe = programs.peer;
 
 /** What the manual leaves to the reader. */
 const scaffolding = `
@@ -41,7 +40,7 @@ const scaffolding = `
   const stopHosting = () => (hostings.at(-1).toMs = Date.now());`;
 
 async function servePage(program: string): Promise<number> {
-  const peer = program.replace(/^import \{ overRelay.*/m, () => readRecipe(page, "The adapter"));
+  const peer = program.replace(/^import \{ overRelay.*/m, () => programs.adapter);
   const script = await bundled(`${scaffolding}\n${peer}\nglobalThis.elector = elector;`, "esm");
   const html = `<!doctype html><script type="module">${script}</script>`;
   const site = createServer((_request, response) => response.end(html));

@@ -5,13 +5,20 @@ import { createRequire } from "node:module";
 import { onTestFinished } from "vitest";
 import { patched } from "../../../../../model/museum/patch.ts";
 import type { Store } from "../../../store/index.ts";
-import { readRecipe } from "../../recipe.ts";
+import { readBlocks } from "../../recipe.ts";
 
-export const page = "reference/hosts/room.md";
+export const page = "reference/hosts/transports.md";
+
+const files = readBlocks(page, "js", "A room of browsers");
+export const programs: Readonly<Record<"peer" | "adapter" | "relay", string>> = {
+  peer: files[0]!,
+  adapter: files[1]!,
+  relay: files[2]!,
+};
 
 /** The adapter of the manual, in Node. */
 export function connect(port: number): Store {
-  const adapter = readRecipe(page, "The adapter").replace("export ", "");
+  const adapter = programs.adapter.replace("export ", "");
   const WebSocket = createRequire(import.meta.url)("ws");
   const overRelay = new Function("WebSocket", `${adapter}\nreturn overRelay;`)(WebSocket);
   const store: Store = overRelay(`ws://127.0.0.1:${port}`);
@@ -28,7 +35,7 @@ export async function startRelay(port: number, start: "first" | "again" = "first
   const changes: [string, string][] = [["port: 8080", `host: "127.0.0.1", port: ${port}`]];
   if (start === "first") changes.push(["await sleep(longestLeaseMs);", ""]);
   const endWithParent = 'process.stdin.on("end", () => process.exit()).resume();';
-  const program = `${endWithParent}\n${patched(readRecipe(page, "The relay"), changes, page)}`;
+  const program = `${endWithParent}\n${patched(programs.relay, changes, page)}`;
   const relay = spawn(process.execPath, ["--input-type=module", "--eval", program], { cwd: import.meta.dirname });
   const ended = once(relay, "close");
   const kill = async (): Promise<void> => {
