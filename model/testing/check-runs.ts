@@ -36,6 +36,10 @@ const rules = { runs: aNumberFrom(1), seed: aNumberFrom(0), replay: aText, diagr
  * Tests the claims of a model in random runs. It does not need fast-check. It prints a warning if the witness of a
  * claim was never seen, if a claim that the options name was not tested, or if no claim was.
  *
+ * @remarks
+ * Most runs call the reducer directly. Only the first runs, every 30th and those that fail also test its contract, such
+ * as that it is deterministic. `arbitraryRuns` tests the contract in every run.
+ *
  * @throws Error with a shrunk trace and the way to replay it, if a claim is violated. Its `cause` is the run
  * @throws InputError if the model or an option is wrong, or if the protocol breaks its contract
  */

@@ -63,6 +63,11 @@ export function checkAllStates(file: URL | string, options?: CheckFileOptions): 
  * Explores every state of a model in one scenario, and decides its claims, also those about infinite runs. It cannot follow
  * terms, so a model with terms needs `epochs` or a bound.
  *
+ * @remarks
+ * A claim counts only under the faults for which it is promised, unless `claims` names it. The result lists the others
+ * in `uncounted`. A promised `sometimes` claim is violated if no state makes it true: give it `under: []` if it need
+ * not happen.
+ *
  * @returns the decision. It says which claims hold only within the bounds or were not tested, and what was left out
  * @throws Error with a shortest trace, if a claim is violated. Its `cause` is the exploration
  * @throws InputError if the model or an option is wrong, and `testing-undecided` if the result is no pass, as with status 3 of `check`

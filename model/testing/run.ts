@@ -34,7 +34,13 @@ export interface RunOptions extends ModelOptions {
    * the fewest, or from a single number to 2.
    */
   readonly nodes?: number | readonly [fewest: number, most: number];
-  /** Each run has some of these faults; `{}` means none, and no requests. By default, each run has a random mix of all faults. */
+  /**
+   * Each run has some of these faults; `{}` means none, and no requests. By default, each run has a random mix of all
+   * faults.
+   *
+   * @remarks
+   * If you give this option, the runs make requests only if you name them, as in `{ crashes: 1, requests: 2 }`.
+   */
   readonly faults?: Faults;
   /** The most steps of a run. By default some runs have 12 for each process, and the others at least 300. */
   readonly steps?: number;

@@ -178,6 +178,10 @@ function createChannelClass(host: FakeBrowserHost): FakeBrowser["BroadcastChanne
 /**
  * For the option `shared`: a browser whose tabs are the processes. Each gets its own `navigator.locks` and
  * `BroadcastChannel`, as globals and as the first argument of `process`. Its calls can be late, but are never lost.
+ *
+ * @remarks
+ * It follows the specification where Chromium does not: if you abort an exclusive request, the shared requests behind
+ * it join the shared holders at once.
  */
 export function fakeBrowser(): FakeBrowser {
   // The scheduler gives each process its part instead.

@@ -186,7 +186,23 @@ function setTypeParser(type: unknown): void {
 }
 localMethods.set(setTypeParser, "immediate");
 
-/** For the option `shared`: a database with advisory locks. Each process makes its own `Pool` or `Client` of it. */
+/**
+ * For the option `shared`: a database with advisory locks. Each process makes its own `Pool` or `Client` of it.
+ *
+ * @remarks
+ * It has transactions, `SELECT 1`, `statement_timeout` and `lock_timeout`, but no tables. A result has only `rows` and
+ * `rowCount`. If a connection is lost, its client emits `error` and `end`, or its pool emits `error` if the client is
+ * idle. A client that sends nothing can notice the loss late, and without `keepAlive` never.
+ *
+ * These end the check with `scheduler-fake`: `LISTEN`, `client.connection`, a type parser for `bool`, `int4` or `void`,
+ * and a setting that ends a healthy connection, such as `maxLifetimeSeconds` or `idle_session_timeout`.
+ *
+ * It differs from `pg` in these ways:
+ *
+ * - It ignores `query_timeout`, `types`, `onConnect` and other settings in `options`.
+ * - `connectionTimeoutMillis` only limits the wait for a full pool, and does not end a late `connect`.
+ * - `end()` frees the locks at once. A real server may keep them until a waiting statement has ended.
+ */
 export function fakePostgres(): FakePg {
   const locks = new LockQueue<Lock>();
   const pg = {

@@ -290,6 +290,27 @@ refuseMembers(NodeRedis.prototype, ["json", "ft", "ts", "bf", "cf", "cms", "tDig
 /**
  * Loads a fake of Redis with the commands that locks use. Scripts need the package `wasmoon`.
  *
+ * @remarks
+ * It has one database, with strings, hashes, sorted sets, expiry and `multi`. The client of `redis` follows version 5:
+ * it has no `v4`, and replies with 0 or 1 where version 4 gives a boolean.
+ *
+ * These end the check with `scheduler-fake`: pub/sub, `WATCH`, some rare commands and options (such as `TYPE`, `EXPIRE
+ * GT`, `ZRANGE WITHSCORES`, `keyPrefix` and `withAbortSignal`), and a callback of a single command in a `pipeline` or
+ * `multi`. So does a script that uses `cjson`, `redis.log`, flags after `#!lua`, a rare function such as
+ * `table.foreach`, or syntax that Lua 5.1 lacks.
+ *
+ * It differs from the real clients in these ways:
+ *
+ * - `connect()` succeeds although the client is connected already.
+ * - A `duplicate` with `lazyConnect` has the status `wait` until its first call, but emits `ready` without that call.
+ * - `commandTimeout` is ignored, and the `timeout` of `sendCommand` never ends.
+ * - In an outage, it rejects calls, makes one failed attempt, and connects as soon as the outage ends. A real client
+ *   may queue the calls, which the fault `late request` covers. It never sends a command twice, as `ioredis` can.
+ * - With `redis`, only a `duplicate()` needs a listener for `error`.
+ * - Scripts run in Lua 5.4, with the conversions of 5.1. The order of `pairs`, `math.random`, the texts of errors, and
+ *   `%` for fractions and numbers above 2^53 can differ. A `Buffer` that is not UTF-8 has another length and other
+ *   bytes.
+ *
  * @param client - the package whose methods it has; `ioredis` by default
  * @returns a function for the option `shared`: each call makes an empty server, and a client of it
  */

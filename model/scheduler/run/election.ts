@@ -43,7 +43,18 @@ export interface Self<Shared> {
 export interface Election<Shared> {
   /** About how long the others wait for a silent leader. Other durations are derived from it. */
   readonly leaseMs: number;
-  /** Creates the object that the processes share, anew for each run. It has a clock of its own. @defaultValue none */
+  /**
+   * Creates the object that the processes share, anew for each run. It has a clock of its own.
+   *
+   * @remarks
+   * Functions and objects with methods are not copied: a cursor or a callback stays where it was made, and calls of it
+   * have faults, too. Errors, dates, buffers, the classes of `fetch`, and synchronous classes that read private fields
+   * of other instances reach a process without a wrapper. Their methods have no faults, and neither has a method that
+   * you take from a prototype. So put each call that can fail into an async method of the fake.
+   *
+   * A real `MessagePort` needs the event loop. Share an `EventTarget` with a method `postMessage` instead.
+   * @defaultValue none
+   */
   shared?(): Shared | Promise<Shared>;
   /**
    * Starts a process, also after a restart.
@@ -55,6 +66,12 @@ export interface Election<Shared> {
    * listener run at once.
    *
    * A process can set its own `fetch`, `navigator` and `BroadcastChannel`. What it prints goes to the trace.
+   *
+   * A call of `process.exit` ends only this process, calls no listener for `exit`, and does not start it again. Exits
+   * may leave the election without a leader only after a fault, after `stop` or `retire`, or if a process that has led
+   * exits with the status 0. An exit after `stop` may have any status. Once a listener has got an uncaught error, a
+   * later exit or a failing `process.exitCode` violates `no error is left uncaught`. After `stop`, earlier errors do
+   * not count, and neither do the statuses 0, 130 and 143, unless the listener exits at once.
    *
    * @param shared - each call of a method is a request and a reply. A function among the arguments is called back
    * by a message. The same holds for every object and function that comes from it
@@ -88,10 +105,22 @@ export interface Election<Shared> {
   /**
    * `"one"` allows one leader at a time. `"fenced"` allows two if each new leader gets a higher epoch, and `"two"`
    * allows any split brain.
+   *
+   * @remarks
+   * With `"fenced"`, a process may lead in a lower epoch than another has had, since it can learn late of its election.
+   * That violates `epochs rise` only if no fault has delayed it, or if it leads alone for two leases after the last
+   * fault.
    * @defaultValue `"one"`
    */
   readonly safety?: "one" | "fenced" | "two";
-  /** The kinds of fault to try. @defaultValue `usualFaults`; with `table`, also `clock ahead` */
+  /**
+   * The kinds of fault to try.
+   *
+   * @remarks
+   * With `[]`, all processes start together. Processes that receive messages start apart only if the list has `pause`
+   * or a fault that makes something late.
+   * @defaultValue `usualFaults`; with `table`, also `clock ahead`
+   */
   readonly faults?: readonly Fault[];
   /**
    * Whether something late holds up what follows it, as on one TCP connection.
@@ -108,6 +137,10 @@ export interface Election<Shared> {
   /**
    * How long a run goes on at least after its start and after each deviation. It also waits for a leader, and for the
    * timers of the shared object.
+   *
+   * @remarks
+   * A run does not wait for the timers of processes. One last run without faults does, for ten times `recoveryMs`. To
+   * combine a late action with faults, such as a pool that closes an idle connection, raise this option.
    * @defaultValue two leases
    */
   readonly windowMs?: number;

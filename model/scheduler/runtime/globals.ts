@@ -264,6 +264,11 @@ export function restoreGlobals(): void {
  * Loads code that keeps functions such as `Date.now` or `setTimeout` in variables of its modules. It then keeps
  * functions that the scheduler controls during a run, and that are real at all other times.
  *
+ * @remarks
+ * All runs share the modules. So a library with its own task queue can get stuck, and `a leader returns` then fails
+ * without any deviation. For Bluebird, which `redlock` 4 uses, call `Bluebird.setScheduler((task) =>
+ * queueMicrotask(task))` before the check.
+ *
  * @param load - a function that imports the module, which must not be loaded yet
  */
 export async function loadUnderControl<T>(load: () => T | Promise<T>): Promise<T> {

@@ -14,7 +14,14 @@ export interface SearchOptions {
    * @defaultValue 1
    */
   readonly deviations?: number;
-  /** The number of random walks that follow, each with up to four deviations, or a list of walks. @defaultValue 500 */
+  /**
+   * The number of random walks that follow, each with up to four deviations, or a list of walks.
+   *
+   * @remarks
+   * A walk adds one deviation at a time, so it counts as up to five schedules. In half of the walks, the processes
+   * start at random times.
+   * @defaultValue 500
+   */
   readonly walks?: number | readonly Walk[];
   /** The seed of the walks, and of your code's random numbers before the walks. @defaultValue 1 */
   readonly seed?: number;
@@ -30,6 +37,10 @@ export interface SearchOptions {
   /**
    * Lets the search go on after a violation, and gives a verdict for each fault. It states what a row may show, such as
    * `{ "late reply": "two" }`; a row that is left out must have no violation. Begin with `{}`.
+   *
+   * @remarks
+   * The row `together` cannot have a time, since its runs are mostly random. Epochs that fall are always listed, but
+   * fail the test only if `safety` or a row says `fenced`.
    * @defaultValue none
    */
   readonly table?: ExpectedTable;
@@ -48,7 +59,13 @@ export interface SearchOptions {
     readonly ms: number;
     readonly violated: readonly string[];
   }): void;
-  /** Runs only this schedule. @defaultValue none */
+  /**
+   * Runs only this schedule.
+   *
+   * @remarks
+   * If the code no longer reaches one of its deviations, the check throws `scheduler-replay` instead of passing.
+   * @defaultValue none
+   */
   readonly replay?: Schedule;
   /** A run that takes more milliseconds of processor time counts as an endless loop. @defaultValue 3,000 */
   readonly patienceMs?: number;

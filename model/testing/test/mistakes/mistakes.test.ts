@@ -93,7 +93,7 @@ async function writeTable(family: Family): Promise<string> {
 }
 
 test("The manual shows rows of the default search for a release by GET, then DEL", async () => {
-  const page = readFileSync(new URL("../../../../docs/reference/testing/table.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../../docs/reference/testing/README.md", import.meta.url), "utf8");
   const shown = /```text\n( +fault [^`]+)\n```/.exec(page)![1]!.split("\n");
   const { text } = await explore(
     corpus.find(({ title }) => title === "Redis")!,
