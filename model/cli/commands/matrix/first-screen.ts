@@ -69,7 +69,7 @@ const head =
   "interregnum: leader election in TypeScript. Its model checker tries every order of events: 3 nodes, one fault, no client requests. Each cell is the worst case.";
 
 const advice =
-  "Use the record lease if you have a database. Nobody leads while that is down. Otherwise use raft-production: its PreVote and CheckQuorum cure the livelock of the plain Raft above. This Bully is the simple one from textbooks.";
+  "Use the record lease if you have a database. Nobody leads while that is down. Otherwise use raft-production. It cures the livelock of the plain Raft above, but can overlap after a restart. This Bully is the simple one from textbooks.";
 
 /** Explores every cell, and prints it. */
 export async function showFirstScreen(terminal: Terminal): Promise<ExitStatus> {
