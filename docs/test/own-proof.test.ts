@@ -8,9 +8,8 @@ import { afterAll, expect, test } from "vitest";
 import { patched } from "../../model/museum/patch.ts";
 import { packageRoot } from "../../model/package-root.ts";
 
-const read = (name: string): string =>
-  readFileSync(new URL(`../reference/checker/${name}.md`, import.meta.url), "utf8");
-const blocksIn = (language: string, page: string = read("own-proof")): readonly string[] =>
+const page = readFileSync(new URL("../reference/checker/proofs.md", import.meta.url), "utf8");
+const blocksIn = (language: string): readonly string[] =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].flatMap(([, own, text]) => (own === language ? [text!] : []));
 const [programs, outputs] = [blocksIn("ts"), blocksIn("text")];
 const whole = programs.join("\n");
@@ -83,7 +82,7 @@ test("a quorum for each winner is refused with its quantifiers", () => {
     ],
     "the guide",
   );
-  expectOutput(cyclic, 2, blocksIn("text", read("proofs")).find((text) => text.includes("∀"))!);
+  expectOutput(cyclic, 2, outputs.find((text) => text.includes("∀"))!);
 });
 
 test("a link without `ids` may subtract 1 from an id, and is told what that leaves untested", () => {

@@ -1,4 +1,4 @@
-/** The formats on the page on ports are those that the commands write and read. */
+/** The formats of test vectors and logs in the manual are those that the commands write and read. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,8 @@ import { checksum } from "../../impl/hosts/checksum.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 
-const page = readFileSync(new URL("../reference/checker/ports.md", import.meta.url), "utf8");
+const whole = readFileSync(new URL("../reference/checker/other-languages.md", import.meta.url), "utf8");
+const page = whole.slice(whole.indexOf("## Test vectors"));
 const [vector = "", log = ""] = [...page.matchAll(/^```json\n([^`]*)```/gm)].map(([, text]) => text!);
 const directory = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
 afterAll(() => rmSync(directory, { recursive: true }));

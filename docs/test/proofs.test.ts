@@ -8,5 +8,5 @@ test("the page lists every proof with its claims", () => {
     const claims = link.specification.invariants.flatMap(({ proves }) => proves ?? []);
     return `- \`${name}\`: ${claims.join("; ")}`;
   });
-  expect(page.split("## How a proof works")[0]!.match(/^- `.*$/gm)).toEqual(rows);
+  expect(page.split("## Prove your own protocol")[0]!.match(/^- `.*$/gm)).toEqual(rows);
 });

@@ -19,7 +19,10 @@ export interface ForeignOptions {
   readonly name?: string;
   /** Where the program runs; the current directory by default. */
   readonly directory?: string | URL;
-  /** Whether the program can also begin with a dump that it is given; `false` by default. */
+  /**
+   * Whether the program can also begin with a dump that it is given; `false` by default. A model needs this for
+   * `symmetry`, `epochs` and `initialStates`, and to validate logs that begin within a boot.
+   */
   readonly setsState?: boolean;
   /** The time for one answer, including the start of the program; 10 by default. A test of the dump gets more. */
   readonly timeoutSeconds?: number;
@@ -45,6 +48,10 @@ const rules: Readonly<Record<string, readonly [isValid: (value: unknown) => bool
  * The program starts at the first call of the protocol. If it breaks the rules for its answers, it is ended, and each
  * further call throws an error with a code `program-…`. One program serves all threads. `--resume` asks it every
  * saved question again, and starts over if an answer has changed.
+ *
+ * A panic ends the check with a run that leads there, and so does a failing exit that happens twice at one question. A
+ * hang ends it with `program-silent`; the error has the whole question, which you can give to the program in a debugger.
+ * At the end, the program is killed with its process group.
  *
  * @param command - the executable file and its arguments. No shell reads them
  * @throws InputError `program-option`

@@ -18,7 +18,8 @@ import { InputError, shown } from "../util/errors.ts";
  * - `walk`: random walks, for state spaces that are too large to exhaust. It never proves that an `always` claim holds.
  * - `diagrams`: all states, breadth first, in sets that are stored as decision diagrams. Counterexamples are shortest.
  *   There may be far more states than memory could hold one by one. Of the claims about infinite runs it decides
- *   `eventuallyAlways`, `alwaysEventually` and `recoverable`, without shortest counterexamples.
+ *   `eventuallyAlways`, `alwaysEventually` and `recoverable`, without shortest counterexamples. Such a claim stays
+ *   undecided if more than four million states must be followed one by one, and its result has no `staysAfter`.
  */
 export type StrategyName = (typeof strategyNames)[number];
 
@@ -46,6 +47,8 @@ export interface StrategyOptions {
    *
    * With `symmetry`, the first fault hits only the last process. With `relativeEpochs`, epochs are lowered between
    * rounds, so a round must end: use timely timing. In both cases the counts are those of the explored states.
+   *
+   * If the processes can reach infinitely many states without a tick, only a limit or a pile of messages ends a round.
    */
   readonly rounds?: boolean;
 }
@@ -210,6 +213,8 @@ export interface ExploreOptions extends JobOptions, StrategyOptions {
    * of traces are those of an uninterrupted run. Model, scenario, parameters, claims,
    * `symmetry` and `toTheEnd` must be the same; limits may differ. A chunk may be
    * overwritten once the next one is requested.
+   *
+   * A change to an `everyStep` claim that reads other processes, messages or faults is not noticed.
    */
   readonly resume?: Iterable<Uint8Array>;
   /** Storage for states that do not fit in memory; breadth first only. The results are the same; it takes longer. */

@@ -15,7 +15,8 @@ import type { Graph } from "./state-graph.ts";
  * true for good.
  *
  * @remarks
- * Requests count as faults, and so does the healing of a partition.
+ * Requests count as faults, and so does the healing of a partition. Any fault can be the last, unless fairness still
+ * requires a healing or a restart. An ordinary tick counts if the predicate is false before it or at any later moment.
  */
 export interface StaysAfter {
   /** From when ticks are counted: from the start if the scenario has no faults. */
@@ -27,6 +28,7 @@ export interface StaysAfter {
    * which the predicate is false at some moment.
    *
    * @remarks
+   * The durations of a step share its probability. With relative epochs, the mean is over the stored faults.
    * `null` if there are no such faults, or if it cannot be computed in a few seconds.
    */
   readonly mean: number | null;

@@ -92,7 +92,7 @@ console.log(JSON.stringify(result));`;
 
   test("validate accepts a log of the reducer, and finds a program that differs", () => {
     const directory = makeDirectory();
-    const page = readFileSync(join(root, "docs/reference/checker/ports.md"), "utf8");
+    const page = readFileSync(join(root, "docs/reference/checker/other-languages.md"), "utf8");
     mkdirSync(join(directory, "logs"));
     writeFileSync(join(directory, "logs/1.ndjson"), /```json\n(\{"type":"boot".*?)```/s.exec(page)![1]!);
     writeModel(directory, "none");

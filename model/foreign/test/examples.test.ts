@@ -33,7 +33,8 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
 
   test("of the guide with ticks reports each restart of a timer, and a slip in it is noticed", () => {
     const page = readFileSync(join(root, "docs/reference/checker/other-languages.md"), "utf8");
-    const program = [...page.matchAll(/```python\n(.*?)```/gs)][1]![1]!;
+    const step = [...page.matchAll(/```python\n(.*?)```/gs)][1]![1]!;
+    const program = `${step}\n${readFileSync(join(root, "model/foreign/test/ticks.py"), "utf8")}`;
     const directory = makeDirectory();
     writeFileSync(join(directory, "election.ts"), /```ts\n(.*?)```/s.exec(page)![1]!);
     writeFileSync(join(directory, "election.py"), program);

@@ -26,6 +26,10 @@
  * | a claim without a lemma reads another process, a message or a history variable | `one-process.ts`, `views.ts` |
  * | the model has `initialStates`, or a limit is reached | here |
  *
+ * The graphs always include restarts, and know no time. So there is no yes for a protocol that stores no vote, or that
+ * rests on timing or on the order of many ballots within one epoch, as Paxos does. An assertion that relies on what other
+ * processes have done prevents it, too. A user's claim does not count as a ready-made one by its name alone.
+ *
  * A yes is for the configurations and the offered requests of one number of processes. The caller must keep it from
  * amnesia and lost writes unless it says otherwise, and must find a real run in which somebody leads.
  */

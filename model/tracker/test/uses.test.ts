@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: what looks like a template is a piece of code.
 /**
- * What a step may do with a term: the tables of `docs/reference/checker/all-terms.md`.
+ * What a step may do with a term: "A verdict for all terms" in `docs/reference/checker/unfinished.md`.
  *
  * Process 2 stays in the term `own`, which is 0. It gets each `term` from 1 on, and becomes a second leader if a condition
  * is true. All conditions are in one file, each in its own line, and the model's parameter selects one.

@@ -58,8 +58,8 @@ const exhibited = exhibits.filter(
   ({ name, place, claim }) => proofOfClaim(place.algorithm, claim) !== undefined && !outsideThePremises.includes(name),
 );
 
-test("The page on correctness counts these bugs", () => {
-  const page = readFileSync(join(packageRoot(), "docs/reference/correctness.md"), "utf8");
+test("The page on proofs counts these bugs", () => {
+  const page = readFileSync(join(packageRoot(), "docs/reference/checker/proofs.md"), "utf8");
   expect(page).toContain(
     `${exhibited.length} of the museum's ${exhibited.length + outsideThePremises.length} such bugs`,
   );

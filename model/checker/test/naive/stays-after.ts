@@ -1,4 +1,7 @@
-/** How soon a predicate is true for good after the last fault, by brute force, from docs/reference/semantics.md. */
+/**
+ * How soon a predicate is true for good after the last fault, by brute force. The definition is in
+ * docs/reference/semantics.md, and its details are in the comments of `StaysAfter`.
+ */
 
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
