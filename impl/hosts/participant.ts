@@ -127,6 +127,7 @@ export interface Participant<Signal> {
    *
    * @remarks
    * If you set it to `false` in the leader, the leader acts as in `resign`. If you set it to `true`, no leader is deposed.
+   * One process that may lead is enough, as long as a majority runs and Raft's own rules let it win.
    *
    * @throws HostError `option` if you assign `undefined`, a function or an object. Between processes and in memory,
    * `false` is refused unless the algorithm is `raft` or `raft-production`, which is the default
@@ -139,6 +140,14 @@ export interface Participant<Signal> {
    * While a call with `isSelf` runs, the process keeps the lead as it does for the work of `lead`, for at most `graceMs`
    * after the reign has ended. An error of the call goes to the caller, and does not cost the lead. Such a call waits
    * until each work of `lead` was called in this reign.
+   *
+   * Calls go only to a leader that this process has seen alive, so the first call over a store waits about a tick. That
+   * leader may have crashed since. A process that gives up the lead holds its new calls back for the next leader; if it
+   * is alone, that takes 3 ticks. A process that finds its own label in the store after a crash waits until that lease
+   * has expired, or until two writes show that another live process has the same label.
+   *
+   * The signal of a call no longer aborts once the call has returned, so read a response inside it. `withLeader` waits
+   * for the call even after `options.signal` has aborted.
    *
    * @returns the result of `call`. If `call` was not called, the promise is rejected with the reason of `signal`, or with
    * a HostError `closed`, `work-stuck` or `option`

@@ -17,7 +17,7 @@ export const sources: Readonly<Record<string, Source>> = {
       store: "#choose-an-adapter",
       leaseMs: "../../production/before-production.md#choose-the-lease",
       graceMs: "../hosts/README.md#graceful-shutdown-resign-and-close",
-      mayLead: "../hosts/may-lead.md",
+      mayLead: "../hosts/README.md#choose-who-may-lead",
       wakeUps: "#wake-ups",
       onError: "../hosts/README.md#errors-and-warnings",
     },
@@ -27,7 +27,6 @@ export const sources: Readonly<Record<string, Source>> = {
     links: {
       catchUp: "#if-a-slot-is-missed",
       retries: "#retry-with-backoff",
-      allowSplitSlots: "#one-name-for-each-job",
       allowTwoRunsOnDataLoss: "#the-record",
       tickMs: "#options-of-runonce",
       signal: "#stop-long-work-for-a-deployment",
@@ -37,7 +36,7 @@ export const sources: Readonly<Record<string, Source>> = {
     file: "impl/hosts/store/once/once-options.ts",
     links: {
       everyMs: "#everyms",
-      takeOver: "#failed-and-late-calls",
+      takeOver: "#a-migration-at-start-up",
       repair: "#a-wrong-time",
       allowTwoRunsOnDataLoss: "#the-record",
       onError: "../errors.md#hosts",
@@ -54,7 +53,7 @@ export const sources: Readonly<Record<string, Source>> = {
   FenceOptions: {
     file: "impl/hosts/store/fence/raise-fence.ts",
     links: {
-      readOnlyPool: "../stores/orms.md#a-read-only-pool",
+      readOnlyPool: "#a-read-only-pool",
       allowLateWritesOnOtherNodes: "#galera-and-group-replication",
       allowCommitsInProcedures: "#statements-that-would-commit",
     },
@@ -77,10 +76,10 @@ export const sources: Readonly<Record<string, Source>> = {
       dataDir: "#data-directory",
       credentials: "#between-machines-tls",
       logDir: "#check-the-logs-afterwards",
-      algorithm: "other-algorithms.md",
+      algorithm: "own-host.md#other-algorithms",
       tickMs: "#failover-time",
       graceMs: "README.md#graceful-shutdown-resign-and-close",
-      mayLead: "may-lead.md",
+      mayLead: "README.md#choose-who-may-lead",
       parameters: "#parameters",
       allowTwoLeadersOnDisconnect: "#take-over-when-a-port-closes",
       onError: "README.md#errors-and-warnings",
@@ -90,16 +89,16 @@ export const sources: Readonly<Record<string, Source>> = {
     file: "model/scheduler/run/election.ts",
     links: {
       shared: "fakes.md",
-      safety: "claims.md#allow-two-leaders-with-fencing-tokens",
-      faults: "faults.md#what-is-tried",
+      safety: "#allow-two-leaders-with-fencing-tokens",
+      faults: "#faults",
     },
   },
   SearchOptions: {
     file: "model/scheduler/search/options.ts",
-    links: { table: "table.md", replay: "#replay-a-schedule" },
+    links: { table: "#a-verdict-for-each-fault", replay: "#replay-a-schedule" },
   },
   CheckAllStatesOptions: {
     file: "model/testing/check-states.ts",
-    links: { faults: "../semantics.md", maxStates: "../checker/large-models.md" },
+    links: { faults: "../semantics.md", maxStates: "../checker/unfinished.md" },
   },
 };

@@ -49,6 +49,10 @@ export interface StoreElectorOptions extends WarningOptions {
   /**
    * Whether this process listens for wake-ups, if the store has them. Without them, it notices within a tick that the
    * lease is free.
+   *
+   * @remarks
+   * Only an elector that waits for the lead listens, and only if its adapter has its own connection. A process that has
+   * just lost the race for the lead can miss a wake-up, so allow one tick for a handover.
    * @defaultValue `true`
    */
   readonly wakeUps?: boolean;

@@ -31,6 +31,9 @@ export interface Fence<Client> {
    * a statement that would commit it is refused, such as `truncate` in MySQL. By default the transaction has the
    * isolation level of the connection.
    *
+   * After a rollback, which includes a deadlock in MySQL, the client refuses all further statements. Its `release` does
+   * nothing. In PostgreSQL, the time limit of a commit starts again while the server is still working on it.
+   *
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
    * `transaction` if `work` has ended the transaction or tried to commit, or a statement of the fence has had no answer
@@ -49,6 +52,10 @@ export interface Fence<Client> {
    * @remarks
    * In Galera and in Group Replication with several primaries, this call throws unless the fence has the option
    * `allowLateWritesOnOtherNodes`. `transaction` is safe there.
+   *
+   * To skip a part that fails, put a nested transaction inside `work`. For two fences, put one call inside the other.
+   * With postgres.js, the transaction must come from `sql.begin` of the client that `raiseFence` got. Over a read-only
+   * pool of MySQL, each call shows as one refused `delete` in the query log.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
    * @returns what `work` returns. A list of statements is awaited, and gives their results

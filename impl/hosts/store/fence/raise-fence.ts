@@ -22,7 +22,8 @@ export interface FenceOptions {
    * writable, and the server refuses all other writes.
    *
    * @remarks
-   * The fence does not do this unasked, since a database may be read-only on purpose.
+   * The fence does not do this unasked, since a database may be read-only on purpose. If you forget the option, you
+   * get only the server's error, which is `25006` in PostgreSQL.
    * @defaultValue `false`
    */
   readonly readOnlyPool?: boolean;
@@ -63,7 +64,11 @@ const mostTryMs = 1_000;
  * If an earlier leader is still inside a transaction after 100 milliseconds, its connection is ended, which rolls the
  * transaction back. Calling it again with the same epoch changes nothing. With `pg` and `mysql2`, it waits for a pool
  * whose connections are all in use as long as the server answers and connections come back. It gives up after 30
- * seconds without one, or after 10 minutes if a fenced transaction has one.
+ * seconds without one, or after 10 minutes if a fenced transaction has one. While it waits, it opens one further
+ * connection with the pool's settings, since statements that wait for a paused leader can fill the pool.
+ *
+ * It waits 2 seconds for a transaction that this user may not end, and 30 seconds for other locks. In MySQL, only a user
+ * with `SYSTEM_USER` may end the connection of another such user.
  *
  * @param pool - of the database that has your data. The election may use any other store or host
  * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own

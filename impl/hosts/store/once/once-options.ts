@@ -58,7 +58,8 @@ export interface RunOnceFields extends WarningOptions {
    * dies. Otherwise that slot is lost.
    *
    * @remarks
-   * One call with `true` also repeats a failed run of a job that otherwise has `false`.
+   * One call with `true` also repeats a failed run of a job that otherwise has `false`. The work can succeed twice if
+   * the first process cannot record its success. Both calls then warn.
    * @defaultValue `false`
    */
   readonly takeOver?: boolean;
@@ -96,9 +97,9 @@ export interface RunOnceFields extends WarningOptions {
    *
    * @remarks
    * A run with `takeOver` that cannot write for 4 ticks is aborted, and counts as dead after 6. Without `takeOver`,
-   * both take 12 ticks more. With `everyMs`, they take a quarter of the interval more instead, but at most 10 minutes.
-   * After the next slot is due, that is at most 12 ticks again. A later slot waits only 6 ticks for a run whose lease
-   * has ended more than 5 minutes ago.
+   * both take 12 ticks more if `toleranceMs` is at least 18 ticks. With `everyMs`, they take a quarter of the interval
+   * more instead, but at most 10 minutes. After the next slot is due, that is at most 12 ticks again. A later slot waits
+   * only 6 ticks for a run whose lease has ended more than 5 minutes ago.
    * @defaultValue 1,000, or the store's `defaultTickMs`: 3,000 over object storage
    */
   readonly tickMs?: number;

@@ -64,7 +64,8 @@ const [reserveTicks, mostReserveMs] = [12, 600_000];
 /**
  * Runs `work` in one of the processes that call this with the same name and slot. A call for a later slot waits
  * until the run has ended or counts as dead. So work that is paused, or ignores its signal, can overlap with the next
- * run. A call for an earlier slot than the last one does not run.
+ * run. A call for an earlier slot than the last one does not run. If several slots wait, a later one can start
+ * first, and the earlier ones are then `too-old`.
  *
  * Use it for a one-off job, such as a migration. For a cron job, use {@link runOnSchedule}.
  *

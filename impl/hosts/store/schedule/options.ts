@@ -16,6 +16,13 @@ export interface ScheduledJob
   /**
    * Minute, hour, day, month and weekday, such as `0 3 * * *`, as [croner](https://github.com/Hexagon/croner) reads
    * them. An optional first field gives the seconds.
+   *
+   * @remarks
+   * An expression with `?` is refused if it would run at other times here than in Quartz or EventBridge. The error says
+   * what to write instead.
+   *
+   * Any edit of `cron` or `timeZone`, except in spaces and capitals, makes a new schedule. Slots that the old one has
+   * missed are only reported. The old schedule counts as withdrawn once its slot is an hour overdue.
    */
   readonly cron: string;
   /** The time zone of `cron`, such as `Europe/Berlin`. @defaultValue `"UTC"` */
@@ -23,6 +30,10 @@ export interface ScheduledJob
   /**
    * Which slots still run if they could not begin on time: the `"latest"`, `"all"` of the latest 1,000 in their order,
    * or `"none"`. `onWarning` gets the others.
+   *
+   * @remarks
+   * With `"none"`, a slot must begin within a minute, and `runOnSchedule` must have been started before it. Several
+   * processes can report the same slot.
    * @defaultValue `"latest"`
    */
   readonly catchUp?: CatchUp;
@@ -32,18 +43,25 @@ export interface ScheduledJob
    *
    * @remarks
    * The work must be safe to repeat. Once the next slot is due, only `catchUp: "all"` begins further attempts.
+   * Until then, a process that starts late still retries, even a slot that failed before this option was set.
    * @defaultValue 0
    */
   readonly retries?: number;
   /**
    * The pause before the first retry, in milliseconds from 0 to 30 days. Each further pause is twice as long, up to 64
    * times the first. It needs `retries`.
+   *
+   * @remarks
+   * It counts from the end of the attempt, or from the last write of a process that has died. A restart does not reset it.
    * @defaultValue 15,000
    */
   readonly retryDelayMs?: number;
   /**
    * Lets this process run several schedules with the same store and name, as in a test with several replicas. Each slot
    * goes to only one of them.
+   *
+   * @remarks
+   * You also need it to run one job on a database and on a fresh copy of it, since their records look the same.
    * @defaultValue `false`
    */
   readonly allowSplitSlots?: boolean;

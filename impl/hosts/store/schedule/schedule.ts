@@ -47,7 +47,9 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
  * slot is due. If it knows another schedule, that slot is due only for an hour.
  *
  * @remarks
- * With `retries`, a call does not sleep between attempts. It throws, and a later call makes the next attempt.
+ * With `retries`, a call does not sleep between attempts. It throws, and a later call makes the next attempt. It does
+ * wait for an attempt that is under way or has died. The reason `too-old` also stands for a slot that was missed, or
+ * that came before the job was started.
  *
  * @returns the result of its last run, or why the latest slot has not run here
  * @throws what `work` throws first, after all slots that are due; the reason of `signal` if that aborts before;

@@ -130,6 +130,7 @@ export class Spread<Key extends string | number = string> extends Closable {
  * - If `work` throws, `onError` gets the error, and another process stands in for this key. This process tries it
  *   again after 1 second, and after twice as long with each further failure, up to 30 seconds.
  * - Each call of `work` has the context of `AsyncLocalStorage` in which `spread` was called.
+ * - A process that learns of many new keys before the others gets all of them, and gives old keys away to stay even.
  *
  * @returns when the store has answered or failed for the first time, before any work has begun
  * @throws HostError `option` if an option is wrong, or if the store refuses the set-up

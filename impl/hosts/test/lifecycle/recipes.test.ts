@@ -1,17 +1,19 @@
-/** The recipes of the page on `mayLead`, run from its text over a store in memory. */
+/** The recipes for `mayLead`, run from the text of the manual over a store in memory. */
 import { EventEmitter } from "node:events";
 import { compileFunction } from "node:vm";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStoreElector, createStoreObserver, type Store, type StoreElector } from "../../store/index.ts";
-import { readRecipe } from "../recipe.ts";
+import { readBlocks } from "../recipe.ts";
 import { Memory } from "../stores/servers/memory.ts";
 import { sleep } from "./timeline.ts";
 
 const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
-function run(heading: string, given: object): Promise<StoreElector> {
+const [warmUp, drain, preferRegion] = readBlocks("reference/hosts/README.md", "js", "Choose who may lead");
+
+function run(recipe: string, given: object): Promise<StoreElector> {
   const scope = { createStoreElector, createStoreObserver, ...given };
-  const body = `return (async () => { ${readRecipe("reference/hosts/may-lead.md", heading)} return elector; })();`;
+  const body = `return (async () => { ${recipe} return elector; })();`;
   return compileFunction(body, Object.keys(scope))(...Object.values(scope));
 }
 
@@ -23,7 +25,7 @@ afterEach(() => {
 
 test("A process that warms up writes nothing, and leads as soon as it is warm", async () => {
   const store = new Memory();
-  const started = run("Warm up first", { store, fillCaches: () => sleep(3_000) });
+  const started = run(warmUp!, { store, fillCaches: () => sleep(3_000) });
   await pass(2_990);
   expect(store.writes).toBe(0);
   await pass(20);
@@ -35,7 +37,7 @@ test("A process that drains is not elected again, and follows its successor unti
   const elector = await createStoreElector({ store, name: "cron" });
   await elector.whenLeader();
   const process = new EventEmitter();
-  await run("Drain before a shutdown", {
+  await run(drain!, {
     elector,
     process,
     server: { close: (done: () => void) => setTimeout(done, 5_000) },
@@ -61,7 +63,7 @@ test("Another region leads only while the whole preferred region is down", async
       read: (name) => (isCut ? new Promise(() => {}) : records[name]!.read()),
       write: (name, record, over) => (isCut ? new Promise(() => {}) : records[name]!.write(name, record, over)),
     };
-    const elector = await run("Prefer a region", { store, process: { env: { REGION: region } } });
+    const elector = await run(preferRegion!, { store, process: { env: { REGION: region } } });
     elector.on("leader", () => leaders.push(region));
     await pass(3_000);
     return () => void (isCut = true);

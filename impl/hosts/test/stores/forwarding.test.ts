@@ -37,7 +37,7 @@ test.skipIf(isPassedOver)(
       for (const child of children.values()) child.kill("SIGKILL");
       await server.close();
     });
-    const program = atHome(readRecipe("reference/hosts/with-leader.md", "Forward HTTP requests"), clientsFolder);
+    const program = atHome(readRecipe("reference/hosts/README.md", "Reach the leader"), clientsFolder);
     const start = (port: number): void => {
       const env = { PORT: `${port}`, PGHOST: "127.0.0.1", PGPORT: `${server.port}`, PGUSER: "postgres" };
       const options = ["--import", "tsx", "--input-type=module", "--eval", program];

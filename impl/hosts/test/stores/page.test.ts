@@ -4,7 +4,7 @@
  * its program is skipped, or fails with INTERREGNUM_RUNTIMES=all.
  */
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
@@ -12,6 +12,7 @@ import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
+import { drizzlePools, fencePage, prismaSchema, readFencePrograms } from "./recipes/orms.ts";
 import { addScaffolding } from "./recipes/scaffolding.ts";
 import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
@@ -40,7 +41,8 @@ const isPassedOver =
 const pages = readdirSync(new URL("../../../../docs/reference/stores", import.meta.url))
   .filter((file) => file !== "README.md")
   .map((file) => `docs/reference/stores/${file}`);
-const snippets = ["docs/reference/hosts/jobs.md", ...pages].flatMap(snippetsOfPage).map(addScaffolding);
+const ofPages = ["docs/reference/hosts/jobs.md", ...pages].flatMap(snippetsOfPage);
+const snippets = [...ofPages, ...readFencePrograms(), drizzlePools].map(addScaffolding);
 const programs = written(snippets, "generated", clientsFolder);
 // NestJS needs these decorators.
 writeFileSync(
@@ -49,9 +51,7 @@ writeFileSync(
 );
 
 /** The programs in which a leader adds 1 to a total. */
-const recipes = snippets.filter(
-  ({ where, code }) => where.startsWith("docs/reference/stores/") && code.includes(".lead("),
-);
+const recipes = snippets.filter(({ code }) => code.includes(".lead("));
 
 /** Those with a read-only pool, changed to an ordinary one. */
 const overOrdinaryPools = recipes
@@ -61,11 +61,10 @@ const overOrdinaryPools = recipes
     code: code.replace("read_only=on", "read_only=off").replace("readOnlyPool: true", ""),
   }));
 
-/** Generates the client of Prisma from the schema on its page. With these variables, Prisma asks no server. */
+/** Generates the client of Prisma. With these variables, Prisma asks no server. */
 async function generatePrismaClient(): Promise<void> {
-  const page = readFileSync(new URL("../../../../docs/reference/stores/orms.md", import.meta.url), "utf8");
   const schema = join(clientsFolder, "generated/schema.prisma");
-  writeFileSync(schema, /```text\n(.*?)```/s.exec(page)![1]!);
+  writeFileSync(schema, prismaSchema);
   const command = [join(clientsFolder, "node_modules/prisma/build/index.js"), "generate", "--schema", schema];
   const env = { ...process.env, CHECKPOINT_DISABLE: "1", PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
   await promisify(execFile)(process.execPath, command, { cwd: clientsFolder, env });
@@ -170,7 +169,7 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", ()
   describe("as two leaders, of which the old one is held back at each statement", () => {
     test("each page of a store has such a program", () => {
       const pagesWithRecipe = new Set(recipes.map(({ where }) => where.split(":")[0]));
-      expect([...pagesWithRecipe]).toEqual(pages);
+      expect([...pagesWithRecipe]).toEqual([...pages, fencePage]);
     });
 
     test.each([...recipes, ...overOrdinaryPools].map((recipe) => [recipe.where, recipe] as const))(

@@ -51,6 +51,8 @@ const perTransaction = 64;
  * `…/epoch`, contains only the epoch, for transactions that only the leader may commit.
  *
  * @remarks
+ * `a` and `a/epoch` cannot both be elections. Wake-ups use the key `.interregnum-released` below the prefix.
+ *
  * A transaction serves up to 64 elections, and four run at a time. The adapter reads `/metrics` now and then, to see
  * how much of the quota the history fills. It never compacts the history, which is shared.
  *

@@ -35,6 +35,10 @@ export interface PostgresTableOptions {
   /**
    * The table of the elections. Name its schema, as in `app.elections`. A name without a schema is refused if
    * `search_path` is ambiguous.
+   *
+   * @remarks
+   * A path is ambiguous if it has several schemas, not counting those of extensions after `public`. The default path is
+   * ambiguous only if the user has a schema of its own. An election whose row or table is locked loses its leader.
    * @defaultValue `"interregnum_elections"`
    */
   readonly table?: string;
@@ -55,7 +59,9 @@ export interface PostgresTableOptions {
    * @remarks
    * **The old leader may still run.** It stops when it notices, and at the latest after 4 ticks. Until then two
    * processes lead, in different epochs, so whatever they write to must compare epochs. A restart of the database
-   * ends each reign too. Both processes need the option, and a direct connection. A follower opens a second one.
+   * ends each reign too. Both processes need the option, and a direct connection. A follower opens a second one,
+   * without a `statement_timeout`, and sends three more statements a second. Behind a pooler, or without the permission
+   * for advisory locks, the option only causes a warning.
    * @defaultValue `false`
    */
   readonly allowTwoLeadersOnDisconnect?: boolean;

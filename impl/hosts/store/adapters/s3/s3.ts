@@ -57,7 +57,8 @@ const mostRecordBytes = 16_384;
  * @remarks
  * The class `S3` extends `S3Client` and takes the same options. Elections get their own sockets, unless the client has
  * a request handler or an agent of another class than the default: then give them a client of their own. A renewal
- * keeps the object's metadata, but not its tags.
+ * keeps the object's metadata, but not its tags. Without `s3:ListBucket`, a missing record gives 403. MinIO allows 255
+ * bytes between two slashes of a key.
  *
  * The adapter tries each condition once when it is false. If that write succeeds, it reports an error and does not
  * lead. MinIO accepts `If-Match` for a key that was deleted, so the adapter checks with `HEAD` first. If the record is
