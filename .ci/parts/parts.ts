@@ -5,7 +5,7 @@
 import { files } from "../test/sources.ts";
 
 /** What `.ci/install` can install. */
-export type Need = "debian" | "conda" | "stores" | "tools" | "go";
+export type Need = "debian" | "firefox" | "conda" | "stores" | "tools" | "go";
 
 /** Test files that run together. A file belongs to the first suite that has the beginning of its path. */
 interface Suite {
@@ -87,6 +87,7 @@ const others: readonly Part[] = [
     needs: ["debian"],
     run: "node .ci/commands.js && npm run docs && node --import tsx .ci/site.js docs/site",
   },
+  { name: "firefox", needs: ["firefox"], run: "npm run docs && npm run test:firefox" },
   { name: "releases/package", needs: [], run: ".ci/consumer" },
   { name: "newest-node", needs: [], run: ".ci/newest-node" },
 ];
