@@ -16,6 +16,7 @@ const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, "p
 const entries = [
   "model/cli/main",
   "model/cli/commands/matrix/matrix-thread",
+  "model/cli/commands/explore-row-thread",
   "model/cli/options/worker-model",
   "model/cli/process/watchdog-thread",
   "model/cli/child",

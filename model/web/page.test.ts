@@ -1,5 +1,7 @@
 // @module-tag long
 /** Tests the page in a real Chromium, as users do. With INTERREGNUM_RUNTIMES=all, a missing browser is a failure. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +12,7 @@ import { type Browser, type BrowserContextOptions, chromium as driver, type Loca
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { chromium, chromiumOptions } from "../../impl/hosts/test/runtimes/runtimes.ts";
 import { isRecording } from "../catalogue/test/recording.ts";
+import { exampleProtocol } from "../cli/commands/example-protocol.ts";
 
 const built = fileURLToPath(new URL("../../dist/page/", import.meta.url));
 const firstFiles = ["index.html", "page.css", "page.js"];
@@ -359,6 +362,26 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await says(page, "With the fix, this run satisfies");
     await says(await opened("#change/raft.nothing"), "changes/raft.nothing.js could not be loaded");
     expect(problems.splice(0)).toEqual([expect.stringContaining("Failed to load")]);
+  });
+
+  test("The map has a row for a user's protocol, whose cells play their runs", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "interregnum-own-"));
+    writeFileSync(join(folder, "mine.ts"), exampleProtocol("mine", true));
+    const bin = fileURLToPath(new URL("../cli/bin.js", import.meta.url));
+    const command = spawn(process.execPath, [bin, "explore", "./mine.ts", "--no-open"], { cwd: folder });
+    onTestFinished(() => {
+      command.kill("SIGINT");
+      rmSync(folder, { recursive: true });
+    });
+    const [printed] = await once(command.stdout, "data");
+    const page = await opened();
+    await page.goto(`${/http:[^#]+/.exec(String(printed))![0]}#map`);
+    await page
+      .getByRole("row", { name: /^mine.ts/ })
+      .getByRole("link", { name: /^two/ })
+      .first()
+      .click();
+    await says(page, "Two lead at once");
   });
 
   test("The museum finds its own example, and says if an address is wrong", async () => {

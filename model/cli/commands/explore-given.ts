@@ -24,16 +24,17 @@ import { parametersFrom } from "../options/parameters.ts";
 import { crisisOf, scenarioFrom, type settingOptions } from "../options/scenario.ts";
 import type { ServedFile, Service } from "../process/serve.ts";
 import type { Terminal } from "../process/terminal.ts";
+import { serveRow } from "./explore-row.ts";
 import { openedTrace } from "./replay.ts";
 import { filesIn } from "./validate.ts";
 
 /** What the page needs to show an argument. */
 export interface GivenToPage {
-  /** Scripts that the page loads before its own, by their paths. */
-  readonly scripts: ReadonlyMap<string, ServedFile>;
+  /** Files by their paths. The page loads the scripts among them before its own. */
+  readonly files: ReadonlyMap<string, ServedFile>;
   /** The fragment of the page's address. */
   readonly hash: string;
-  /** Keeps the scripts up to date. Returns a function that ends it. */
+  /** Keeps the files up to date. Returns a function that ends it. */
   watch(service: Service): Promise<() => void>;
 }
 
@@ -57,12 +58,12 @@ export async function givenBy(
       `explore: --${option} works only for an algorithm or a protocol\nName one: interregnum explore raft --${option} …`,
     );
   }
-  if (argument === undefined) return { scripts: new Map(), hash: "", watch: nothingToWatch };
+  if (argument === undefined) return { files: new Map(), hash: "", watch: nothingToWatch };
   if (isRecorded) return argument.endsWith(".json") ? traceIn(argument, context) : logsIn(argument, context);
   const subject = await subjectOf(argument, context);
   const { loaded } = subject;
   const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given!, subject));
-  if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
+  if (loaded === undefined) return { files: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
   return { hash: `#own${setting}`, ...ownScript(loaded, argument, context.terminal) };
 }
 
@@ -100,8 +101,8 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
   return `/${crisis}/${nodes}${rest}`;
 }
 
-/** The script for a user's own protocol. */
-function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<GivenToPage, "scripts" | "watch"> {
+/** The script for a user's own protocol, and its row of the map. */
+function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<GivenToPage, "files" | "watch"> {
   const title = basename(loaded.file);
   if (findForeign(loaded.model.protocol) !== undefined) {
     throw new InputError(
@@ -110,13 +111,18 @@ function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<G
     );
   }
   let script = "";
+  const row = serveRow(loaded.file);
   return {
-    scripts: new Map([["/own.js", scriptOf(() => script)]]),
+    files: new Map([
+      ["/own.js", scriptOf(() => script)],
+      ["/row.json", row],
+    ]),
     async watch(service) {
       let isFirst = true;
-      return bundled(loaded, { title, file: quoted(argument) }, (result) => {
+      const stop = await bundled(loaded, { title, file: quoted(argument) }, (result) => {
         if ("script" in result) {
           script = result.script;
+          row.reset();
           if (!isFirst) terminal.err(`Loaded ${title} again.`);
           service.tell("saved", "");
         } else {
@@ -125,6 +131,10 @@ function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<G
         }
         isFirst = false;
       });
+      return () => {
+        stop();
+        row.reset();
+      };
     },
   };
 }
@@ -146,7 +156,7 @@ async function traceIn(path: string, context: Context): Promise<GivenToPage> {
   const { initial, steps, repeatsFrom } = trace;
   const algorithm = own === null ? name : "own";
   const run = runScript({ algorithm, scenario, parameters, claim, initial, steps, repeatsFrom });
-  return { scripts: new Map([...(own?.scripts ?? []), run]), hash: "#trace", watch: own?.watch ?? nothingToWatch };
+  return { files: new Map([...(own?.files ?? []), run]), hash: "#trace", watch: own?.watch ?? nothingToWatch };
 }
 
 /** Whether an argument names logs of real processes: one log, or a directory. */
@@ -187,7 +197,7 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
   }
   checkHeap(path, 4 * length);
   const run = runScript({ algorithm: marked === null ? name : nameEarlier(marked.earlier), ...logged });
-  return { scripts: new Map([run]), hash: "#trace", watch: nothingToWatch };
+  return { files: new Map([run]), hash: "#trace", watch: nothingToWatch };
 }
 
 /** The script that passes a run to the page. */

@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
+import { formatWithProof } from "../../matrix/marks.ts";
+import type { OwnRow } from "../../matrix/own-row.ts";
 import { type Recording, recorded } from "../test/fixtures/one-scenario.ts";
 import { exampleProtocol } from "./example-protocol.ts";
 
@@ -92,6 +94,20 @@ describe("The page", () => {
       writeFileSync(file, `${readFileSync(file, "utf8")}\nconsole.info("changed");\n`);
       expect(await told).toContain("event: saved");
       expect(await script()).toContain("changed");
+    });
+  });
+
+  test("decides the row of a user's protocol for all terms, and again when it is saved", { tags: "long" }, async () => {
+    await recorded(["new", "copy.ts", "--from", "raft"], { algorithms: registry, directory });
+    const file = join(directory, "copy.ts");
+    await served(["./copy.ts"], async (address) => {
+      const readRow = async (): Promise<OwnRow> => JSON.parse((await ask(new URL("/row.json", address).href)).body);
+      const readCalm = async (): Promise<unknown> => (await readRow()).cells[0]?.marks.map(formatWithProof);
+      const patience = { timeout: 300_000, interval: 200 };
+      await expect.poll(readCalm, patience).toEqual(["fenced", "recovers"]);
+      writeFileSync(file, `${readFileSync(file, "utf8")}\nthrow new Error("half written");\n`);
+      const ended = { cells: [], isDone: true, problem: expect.stringContaining("half written") };
+      await expect.poll(readRow, patience).toEqual(ended);
     });
   });
 

@@ -53,8 +53,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   const [argument] = positionals;
   const given = await givenBy(argument, context, options);
-  const { scripts } = given;
-  const service = await serve(new Map([...pageFiles([...scripts.keys()]), ...scripts]), port);
+  const scripts = [...given.files.keys()].filter((path) => path.endsWith(".js"));
+  const service = await serve(new Map([...pageFiles(scripts), ...given.files]), port);
   const stop = await given.watch(service);
   const address = service.address + given.hash;
   try {

@@ -179,7 +179,24 @@ function openSteps(setting: Setting, steps: string): Opened {
     const problem = `The address has ${count} steps. Step ${places.length} is not possible here, so the run ends before it.`;
     return { run, claim: null, problem };
   }
-  return { run: loop === undefined ? run : { ...run, loopFrom: Number(loop) }, claim: null, problem: null };
+  if (loop === undefined) return { run, claim: null, problem: null };
+  const loopFrom = Number(loop);
+  if (canRepeat(run, codes, loopFrom)) return { run: { ...run, loopFrom }, claim: null, problem: null };
+  const problem = `The address has a loop after step ${loopFrom}. This run cannot go on like that, so it is shown without one.`;
+  return { run, claim: null, problem };
+}
+
+/**
+ * Whether the steps of a loop can be taken once more, or an empty loop is at rest. A saved protocol keeps its address,
+ * and may no longer loop. The states at both ends cannot be compared, since terms may have risen.
+ */
+function canRepeat({ game, places }: Run, codes: readonly string[], loopFrom: number): boolean {
+  const loop = codes.slice(loopFrom + 1);
+  if (loop.length > 0) return placesOf(game, [...codes, ...loop]).length === codes.length + loop.length;
+  const last = places.at(-1)!;
+  return choicesAt(game.simulation, last)
+    .filter(({ action }) => ["start", "deliver", "timeout", "tick"].includes(action.type))
+    .every(({ outcomes }) => outcomes.every(({ to }) => to.state.join() === last.state.join()));
 }
 
 /** The run of the codes. If a step is no longer possible, it is that of an earlier version which takes them all. */

@@ -1,6 +1,5 @@
 /** What the page asks its worker, and the reports that it gets. */
 import type { VerdictName } from "../../checker/index.ts";
-import type { Mark } from "../../matrix/marks.ts";
 import type { Way } from "./along.ts";
 import type { Setting } from "./game.ts";
 
@@ -21,9 +20,8 @@ export interface Question {
  *
  * - `steps`: the claims about states and steps
  * - `runs`: the claims about infinite runs
- * - `row`: the cells of the map
  */
-export type Topic = "steps" | "runs" | "row";
+export type Topic = "steps" | "runs";
 
 /** The verdict on a claim. */
 export interface Finding {
@@ -41,17 +39,6 @@ export interface Finding {
   readonly needs?: string;
 }
 
-/** A cell for a user's protocol. */
-export interface OwnCell {
-  /** The name of its crisis, as it is typed. */
-  readonly fault: string;
-  readonly mark: Mark;
-  readonly recovery: Mark;
-  /** The run that shows the worse line; the beginning if both are good. */
-  readonly address: string;
-  readonly explored: string;
-}
-
 /** The results so far. */
 export interface Report {
   readonly isDone: boolean;
@@ -59,8 +46,6 @@ export interface Report {
   readonly states: number;
   /** Until it is done, only the violations. */
   readonly findings: readonly Finding[];
-  /** The cells that are done, if the question was about the row. */
-  readonly cells?: readonly OwnCell[];
   /** The reason for a failure, if there was one. */
   readonly problem?: string;
 }

@@ -59,6 +59,8 @@ test.each([
   ["bully/partition/3/7!d1-2", "There is no initial state 7"],
   ["bully/partition/3/0!d1-2@5", "It names step 5"],
   ["bully/partition/3/0!d1-2~2", "It names step 2"],
+  ["bully/partition/3/0!d1-2~1?one-leads-for-good", "has a loop after step 1"],
+  ["bully/leader-crash/3/0!d1-2.d1-3~0?one-leads-for-good", "has a loop after step 0"],
   ["bully/partition/3/0!/more", "“more” is no object of JSON"],
   ['bully/partition/3/0!/{"loses":1}', "loses"],
   ["raft/amnesia/3/?one-vote-per-turn", "Did you mean “one-vote-per-term”?"],

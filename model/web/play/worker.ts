@@ -1,6 +1,5 @@
 /** The worker of the page. */
 import { lookAhead } from "./lookahead.ts";
-import { decideRow } from "./own-row.ts";
 import { type Question, type Report, reportFailure } from "./question.ts";
 
 /** The part of a worker's global object that is used here. A report has the `id` of its question. */
@@ -21,7 +20,7 @@ export function serveLookahead(scope: WorkerScope): void {
     const { id, question } = data;
     try {
       let reported = 0;
-      for (const report of question.about === "row" ? decideRow(question) : lookAhead(question)) {
+      for (const report of lookAhead(question)) {
         const now = performance.now();
         if (!report.isDone && now - reported < sliceMs) continue;
         reported = now;

@@ -12,6 +12,7 @@ import { listShowings } from "../play/tour.ts";
 import { shortTitleOf } from "../play/words.ts";
 import { OwnRow } from "./own-row.tsx";
 import { families } from "./setting.tsx";
+import { useOwnRow } from "./use-own-row.ts";
 import { type About, crisisMap } from "./views.ts";
 import { Answer, Word } from "./word.tsx";
 
@@ -26,6 +27,7 @@ export function CrisisMap(): JSX.Element {
     return Object.keys(crisisMap).filter((id) => algorithms[id]?.family === family);
   });
   const cells = rows.flatMap((id) => Object.values(crisisMap[id]!).map((cell) => ({ ...cell, row: shortTitleOf(id) })));
+  const own = useOwnRow();
   return (
     <main>
       <div class="intro">
@@ -40,10 +42,10 @@ export function CrisisMap(): JSX.Element {
           <summary>What the words mean</summary>
           <Legend marks={cells.flatMap(({ marks }) => marks)} />
         </details>
-        {"own" in algorithms && (
+        {own?.problem !== undefined && <p class="problem" role="alert">{`Your row is not complete. ${own.problem}`}</p>}
+        {own !== null && (
           <p class="faint">
-            Your row is checked now, by short searches that cannot follow your code through all terms. So it can stay
-            grey where the same algorithm has a recorded answer. This decides more:{" "}
+            Your row is checked now. This command also tries your own claims, and further faults:{" "}
             <code>{`npx interregnum matrix ${algorithms["own"]!.file}`}</code>
           </p>
         )}
@@ -70,7 +72,7 @@ export function CrisisMap(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {"own" in algorithms && <OwnRow chosen={chosen} />}
+              {own !== null && <OwnRow row={own} chosen={chosen} />}
               {rows.map((algorithm) => (
                 <tr key={algorithm}>
                   <th scope="row" title={algorithms[algorithm]!.title}>
