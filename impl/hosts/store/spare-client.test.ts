@@ -37,6 +37,16 @@ class Bench {
     this.spare.reconnect(this.send).catch(() => {});
     await vi.advanceTimersByTimeAsync(9_000);
   }
+
+  /** Lets a new copy log in, and answer until it serves. */
+  async replace(name: (known: readonly string[]) => string): Promise<void> {
+    await this.reconnect(async (known) => {
+      this.delaysMs.set(name(known), 0);
+      return name(known);
+    });
+    this.delaysMs.delete(this.spare.client!);
+    this.asked.length = 0;
+  }
 }
 
 beforeEach(() => void vi.useFakeTimers());
@@ -58,14 +68,14 @@ test.each([
   async (_, login, cause) => {
     const bench = new Bench();
     const { spare, ended } = bench;
-    await bench.reconnect(async () => "first");
+    await bench.replace(() => "first");
     expect([spare.client, spare.warnings]).toEqual(["first", []]);
     await bench.reconnect(login);
     expect([spare.client, ended]).toEqual([null, ["first"]]);
     const [warning] = spare.warnings;
     expect(warning!.message).toContain(`can cost the lead: ${cause}\n`);
     await bench.reconnect(login);
-    await bench.reconnect(async () => "second");
+    await bench.replace(() => "second");
     expect([spare.client, spare.warnings.length]).toEqual(["second", 1]);
     expect(spare.warnings[0]).toBe(warning);
   },
@@ -77,16 +87,59 @@ test.each([
   ["it answers, too", { user: 0, first: 500 }],
 ])("The present copy stays although no new one connects, if %s", async (_, delaysMs) => {
   const bench = new Bench();
-  await bench.reconnect(async () => "first");
+  await bench.replace(() => "first");
   bench.delaysMs.clear();
   for (const [client, ms] of Object.entries(delaysMs)) bench.delaysMs.set(client, ms);
   for (const login of [refuse, hang, hang]) await bench.reconnect(login);
   expect([bench.spare.client, bench.ended, bench.spare.warnings]).toEqual(["first", [], []]);
 });
 
+test("A new copy that logs in, but does not answer, is ended, and the present one stays", async () => {
+  const bench = new Bench();
+  await bench.replace(() => "first");
+  bench.delaysMs.set("first", 0);
+  await bench.reconnect(async () => "deaf");
+  expect([bench.spare.client, bench.ended, bench.spare.warnings]).toEqual(["first", ["deaf"], []]);
+});
+
+test("The user's client takes over, with a warning, if copies log in and only it answers", async () => {
+  const bench = new Bench();
+  await bench.replace(() => "first");
+  await bench.reconnect(async () => "deaf");
+  expect([bench.spare.client, bench.ended]).toEqual([null, ["deaf", "first"]]);
+  expect(bench.spare.warnings[0]!.message).toContain("no answer within 2000 ms after the login\n");
+  // Requests to a server that works do not bring the others back to such a copy.
+  void bench.spare.connect(async () => {});
+  await vi.advanceTimersByTimeAsync(9_000);
+  expect(bench.spare.client).toBe(null);
+});
+
+test("A server that is down does not keep the requests to another one from a new copy", async () => {
+  const bench = new Bench();
+  await bench.replace(() => "first");
+  bench.login = async () => "second";
+  bench.delaysMs.set("second", 0);
+  void bench.spare.reconnect(never);
+  await vi.advanceTimersByTimeAsync(500);
+  expect(bench.spare.client).toBe("first");
+  void bench.spare.reconnect(bench.send);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(bench.spare.client).toBe("second");
+});
+
+test("A copy that waits for its first answer is ended by close, and leaves no timer", async () => {
+  const bench = new Bench();
+  bench.login = async () => "deaf";
+  const connecting = bench.spare.reconnect(never);
+  await vi.advanceTimersByTimeAsync(500);
+  bench.spare.close();
+  await connecting;
+  expect([bench.spare.client, bench.ended, bench.spare.warnings, vi.getTimerCount()]).toEqual([null, ["deaf"], [], 0]);
+});
+
 test("A silent client gets one probe", async () => {
   const bench = new Bench();
-  await bench.reconnect(async () => "first");
+  await bench.replace(() => "first");
   bench.delaysMs.clear();
   for (const _ of [1, 2, 3]) await bench.reconnect(refuse);
   expect(bench.asked).toEqual(["user"]);
@@ -94,7 +147,7 @@ test("A silent client gets one probe", async () => {
 
 test("The user's client takes over if it recovers while a login still hangs", async () => {
   const bench = new Bench();
-  await bench.reconnect(async () => "first");
+  await bench.replace(() => "first");
   bench.delaysMs.set("user", 2_000);
   await bench.reconnect(hang);
   bench.delaysMs.set("user", 0);
@@ -104,7 +157,7 @@ test("The user's client takes over if it recovers while a login still hangs", as
 
 test("A new copy begins with the servers of the user's client and of the present copy", async () => {
   const bench = new Bench();
-  for (const _ of [1, 2]) await bench.reconnect(async (known) => `copy of (${known.join(", ")})`);
+  for (const _ of [1, 2]) await bench.replace((known) => `copy of (${known.join(", ")})`);
   expect(bench.spare.client).toBe("copy of (user, copy of (user))");
 });
 
@@ -117,7 +170,7 @@ test.each([
   const store = gatherRequests(
     {
       connect: () => spare.connect(),
-      reconnect: () => spare.reconnect(never),
+      reconnect: () => spare.reconnect((client) => (bench.delaysMs.has(client) ? later(0) : never())),
       readMany: (_elections, signal) => spare.ask(bench.send, signal),
       writeMany: never,
     },

@@ -1,9 +1,9 @@
 /**
  * A copy of a client that has connections to several servers, and serves many requests at a time.
  *
- * The user's client serves until there is a copy. After that, requests move only to a client that has just answered:
- * to a new copy after its login, or back to the user's client after a probe. A login that fails is no reason to move,
- * since every outage causes that. The user's client may be busy, or know fewer servers than the copy.
+ * The user's client serves until there is a copy. Requests move only to a client that has just answered a probe at the
+ * server which they need. A login is no such answer, since it may have reached only other servers. A login that fails
+ * is no reason to move, since every outage causes that. The user's client may be busy, or know fewer servers than the copy.
  *
  * One failed request says nothing about the other servers. So the copy is never ended under its requests: a new one is
  * opened beside it.
@@ -26,10 +26,13 @@ export interface Copier<Client> {
   describe(error: unknown): Error;
 }
 
-/** Sends a request that changes nothing, to the server whose requests fail. */
+/** Sends a request that changes nothing, to the server that requests need. */
 export type Probe<Client> = (client: Client) => Promise<unknown>;
 
-/** The shortest time between two copies, and how long requests may go on in the earlier one, in milliseconds. */
+/**
+ * The shortest time between two copies, in milliseconds. A new copy has as long for its first answer, and requests may
+ * go on as long in the earlier one.
+ */
 const pauseMs = 2_000;
 /** After this many milliseconds, a copy counts as one that cannot connect. Its login goes on. */
 const patienceMs = 5_000;
@@ -54,6 +57,12 @@ interface Attempt {
   isOver: boolean;
 }
 
+/** A copy after its login, which serves as soon as it has answered. */
+interface Candidate<Client> {
+  readonly own: OwnConnection<Client>;
+  send(probe: Probe<Client>): void;
+}
+
 export class SpareClient<Client> {
   /** Has one warning, from the first time that the user's client served because a copy could not connect. */
   readonly warnings: Error[] = [];
@@ -67,8 +76,9 @@ export class SpareClient<Client> {
   #attempt: Attempt | null = null;
   /** Why the last attempt has no copy; `null` if it has one, or still has time. */
   #failure: Error | null = null;
-  /** The probe of the last call of `reconnect`. */
-  #probe: Probe<Client> = async () => {};
+  #candidate: Candidate<Client> | null = null;
+  /** The probe for the requests that have failed last, or else for the first ones. */
+  #probe: Probe<Client> | null = null;
   /** Settles when requests no longer wait for the first copy. */
   #starting: Promise<unknown> | null = null;
 
@@ -83,17 +93,24 @@ export class SpareClient<Client> {
     return this.#current === this.#original ? null : this.#current.client;
   }
 
-  /** Opens a copy if there is none. It waits briefly for the first one, since the user's client may be busy. */
-  async connect(): Promise<void> {
+  /**
+   * Opens a copy if there is none. It waits briefly for the first one, since the user's client may be busy.
+   *
+   * @param probe - absent if the request needs no particular server
+   */
+  async connect(probe?: Probe<Client>): Promise<void> {
     if (this.client !== null) return;
+    this.#probe ??= probe ?? null;
     const opening = this.open().catch(() => {});
     this.#starting ??= atMost(firstCopyMs, opening);
     await this.#starting;
   }
 
-  /** Opens a new copy because requests fail. If it cannot connect, the probe decides which client serves. */
+  /** Opens a new copy because requests fail. The probe decides which client serves. */
   reconnect(probe: Probe<Client>): Promise<void> {
     this.#probe = probe;
+    // The server of an earlier probe may be down for all clients.
+    this.#candidate?.send(probe);
     const opening = this.open();
     void this.#giveWay();
     return opening;
@@ -141,6 +158,7 @@ export class SpareClient<Client> {
     for (const own of this.#open.keys()) this.#end(own);
     this.#attempt = null;
     this.#failure = null;
+    this.#probe = null;
     this.#starting = null;
   }
 
@@ -164,6 +182,7 @@ export class SpareClient<Client> {
     try {
       const client = await own.connect();
       cancel();
+      if (this.#open.has(own)) await this.#awaitAnswer(client, own);
       if (!this.#open.has(own)) return;
       this.#failure = null;
       this.#use({ client, own, probing: null });
@@ -174,15 +193,38 @@ export class SpareClient<Client> {
     }
   }
 
+  /** Settles when a new copy has answered any probe, or was ended. Rejects if it has answered none in time. */
+  #awaitAnswer(copy: Client, own: OwnConnection<Client>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (this.#probe === null) return resolve();
+      let lastError: unknown = new Error(`no answer within ${pauseMs} ms after the login`);
+      const cancel = hostTime.wait(pauseMs, () => reject(lastError));
+      const finish = (): void => {
+        cancel();
+        if (this.#candidate?.own === own) this.#candidate = null;
+        resolve();
+      };
+      const send = (probe: Probe<Client>): void => {
+        probe(copy).then(finish, (error: unknown) => {
+          lastError = error;
+        });
+      };
+      this.#open.set(own, finish);
+      this.#candidate = { own, send };
+      send(this.#probe);
+    });
+  }
+
   /** While no new copy connects, lets the user's client serve, if it answers and the present copy does not. */
   async #giveWay(): Promise<void> {
     const failure = this.#failure;
     const present = this.#current;
     if (failure === null) return;
     if (present !== this.#original) {
-      if (!(await this.#answers(this.#original))) return;
+      const probe = this.#probe;
+      if (probe === null || !(await this.#answers(this.#original, probe))) return;
       // A copy that was replaced or closed meanwhile gets no probe: it might connect again.
-      if (this.#current !== present || (await this.#answers(present))) return;
+      if (this.#current !== present || (await this.#answers(present, probe))) return;
       if (this.#current !== present) return;
       this.#use(this.#original);
     }
@@ -194,7 +236,7 @@ export class SpareClient<Client> {
   }
 
   /** Whether a client answers a probe in time. */
-  #answers(carrier: Carrier<Client>): Promise<boolean> {
+  #answers(carrier: Carrier<Client>, probe: Probe<Client>): Promise<boolean> {
     carrier.probing ??= new Promise((resolve) => {
       const cancel = hostTime.wait(probeMs, () => resolve(false));
       const finish = (hasAnswered: boolean): void => {
@@ -202,7 +244,7 @@ export class SpareClient<Client> {
         carrier.probing = null;
         resolve(hasAnswered);
       };
-      this.#probe(carrier.client).then(
+      probe(carrier.client).then(
         () => finish(true),
         () => finish(false),
       );

@@ -196,6 +196,23 @@ describe.skipIf(isPassedOver(redisKinds[0]!))("Redis", { concurrent: true }, () 
       }, 350),
   );
 
+  test.each(["Redis Cluster with ioredis", "Redis Cluster with redis"])(
+    "leads after a stall, while a new copy can log in only at other nodes: %s",
+    (topology) =>
+      Election.run(async (election) => {
+        const { store, servers } = await deploy(election, topology);
+        await election.join(store, { onWarning() {} });
+        await election.findLeader();
+        const usage = await Promise.all(servers.map(({ port }) => askRedis(port, "client", "list")));
+        const owners = servers.filter((_, index) => /cmd=eval/.test(usage[index]));
+        expect(owners).not.toEqual([]);
+        for (const { port } of owners) await askRedis(port, "config", "set", "maxclients", "1");
+        await hang(owners, 1_500);
+        await later(6_000);
+        await election.findLeader();
+      }, 500),
+  );
+
   test("starts without an error while the client from createSentinel waits in BLPOP", () =>
     Election.run(async (election) => {
       const { store, occupy } = await deploy(election, "Redis Sentinel with redis");

@@ -9,7 +9,7 @@ import { type Client, end, isCluster } from "./redis-client.ts";
 export interface RedisLink<Connection> {
   readonly warnings?: readonly Error[];
   ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal): Promise<T>;
-  connect?(): Promise<unknown>;
+  connect?(probe?: Probe<Connection>): Promise<unknown>;
   reconnect?(signal: AbortSignal, probe: Probe<Connection>): Promise<unknown>;
   close?(): void;
 }
@@ -100,15 +100,15 @@ export function linkToServers<Connection extends object>(
     return nodeRedis.openCluster(client, known, signal, report);
   };
   const spare = new SpareClient<Client>(client, { open, end, describe });
-  const connect = async (): Promise<void> => {
+  const connect = async (probe?: Probe<Connection>): Promise<void> => {
     // A client that the program has not opened cannot serve.
     if (spare.client === null && client.isOpen === false) await spare.open();
-    else await spare.connect();
+    else await spare.connect(probe as Probe<unknown> | undefined);
   };
   return {
     warnings: spare.warnings,
     connect,
-    reconnect: (_signal, probe) => spare.reconnect((connection) => probe(connection as unknown as Connection)),
+    reconnect: (_signal, probe) => spare.reconnect(probe as Probe<unknown>),
     async ask(use, signal) {
       await connect();
       return spare.ask((connection) => use(connection as unknown as Connection), signal);

@@ -125,10 +125,12 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
     };
     const batches = { ...makeBatches(client, link), close };
     const openPart = (part: string): [BatchStore, BatchOptions] => {
-      const reconnect = async (signal: AbortSignal): Promise<unknown> =>
-        link.reconnect?.(signal, (connection) => probe(connection, part || prefix));
+      const probePart = (connection: Client): Promise<void> => probe(connection, part || prefix);
+      const connect = async (): Promise<unknown> =>
+        link.connect?.(probePart).catch((error: unknown) => Promise.reject(describeError(client, error)));
+      const reconnect = async (signal: AbortSignal): Promise<unknown> => link.reconnect?.(signal, probePart);
       return [
-        { ...batches, reconnect },
+        { ...batches, connect, reconnect },
         { timeoutMs, size: 1_000 },
       ];
     };
@@ -191,7 +193,6 @@ function makeBatches(client: object, link: Link): BatchStore {
       }, signal)
       .catch((error: unknown) => Promise.reject(describe(error)));
   return {
-    connect: async () => link.connect?.().catch((error: unknown) => Promise.reject(describe(error))),
     async readMany(keys, signal) {
       const items = keys.map((key) => [key]);
       return (await run(readScript, items, signal)).map((answer, index) => {
