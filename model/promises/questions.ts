@@ -80,12 +80,17 @@ export function listCombinations(setting: Setting): readonly Question[] {
   const { model } = setting;
   const claims = model.claims.filter((claim) => claim.kind !== "sometimes" && !isLiveness(claim));
   return furtherCrises
-    .filter(({ hazards }) => hazards.length > 1)
+    .filter(({ name }) => isCombination(name))
     .flatMap((crisis) => listForms(crisis, setting).slice(0, 1))
     .map((place) => ({
       ...place,
       claims: claims.filter((one) => isClaimed(one, circumstances(place.scenario, model))),
     }));
+}
+
+/** Whether the crisis of a question combines faults. */
+export function isCombination(crisis: string): boolean {
+  return furtherCrises.some(({ name, hazards }) => name === crisis && hazards.length > 1);
 }
 
 /** A premise does not say how long its fault lasts, and a `sometimes` may need a long one. */

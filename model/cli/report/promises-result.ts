@@ -9,6 +9,7 @@ import { listClaimArguments } from "../../output/text/claim-names.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { nameFaultsOfRun, writeMilderClaim } from "../../output/text/needed-faults.ts";
 import { capitalize, counted, listed, plainName } from "../../output/text/words.ts";
+import { isCombination } from "../../promises/questions.ts";
 import type { FaultResult, PromiseDecision } from "../../promises/summary.ts";
 import type { Paint } from "../process/terminal.ts";
 import { describeRecovery } from "./alarms.ts";
@@ -133,7 +134,18 @@ function describeCoverage(result: PromiseDecision): readonly string[] {
   ];
   const names = atOnce.length > 3 ? `${atOnce.length} claims` : quoteAll(atOnce.map(nameOf));
   const any = "any delays, and any number of crashes, restarts, requests and lost or duplicated messages at once";
-  return [`That covers ${parts.join(", ")}.`, ...(atOnce.length === 0 ? [] : [`For ${names} it covers ${any}.`])];
+  return [
+    `That covers ${parts.join(", ")}.`,
+    ...describeCombinations(promises),
+    ...(atOnce.length === 0 ? [] : [`For ${names} it covers ${any}.`]),
+  ];
+}
+
+/** The combinations of faults under which claims have needed a search of their own. */
+function describeCombinations(promises: readonly FaultResult[]): readonly string[] {
+  const combined = promises.filter(({ crisis }) => isCombination(crisis));
+  const crises = [...new Set(combined.map(({ crisis }) => crisis))];
+  return crises.length === 0 ? [] : [`Where it is promised, safety also holds under ${crises.join(", and under ")}.`];
 }
 
 function describeRequests({ scenario, verdicts, requests }: PromiseDecision): readonly string[] {

@@ -6,6 +6,7 @@ import { hanging, wrapAdvice } from "../../output/text/layout.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { listed, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
+import { isCombination } from "../../promises/questions.ts";
 import type { FaultResult, PromiseDecision } from "../../promises/summary.ts";
 import { describeScenarioBriefly } from "../options/scenario.ts";
 import { type Call, nextLines } from "./ending.ts";
@@ -65,8 +66,9 @@ function describePromise(verdict: Verdict, { promises, verdicts }: PromiseDecisi
 function nameFaults(results: readonly FaultResult[]): string {
   const faults = results.filter(({ crisis }) => crisis !== calm.name);
   if (faults.length === 0) return "without faults";
-  if (faults.length > 8 && faults.every(({ verdict }) => verdict.startsWith("holds")))
-    return `under ${faults.length} kinds of fault`;
+  const kinds = faults.filter(({ crisis }) => !isCombination(crisis));
+  if (kinds.length > 8 && faults.every(({ verdict }) => verdict.startsWith("holds")))
+    return `under ${kinds.length} kinds of fault`;
   const hasCalm = faults.length < results.length && results[0]!.verdict === "undecided";
   const names = faults.map(({ crisis }) => printable(crisis));
   // Commas join them, since a name may have an “and”.
