@@ -28,6 +28,7 @@ export { type OpenFault, openFault, type TickBudget, tickBudgets } from "./open-
 export type { DecideOptions, Fitted, HeldWithin, Mixture } from "./options.ts";
 export { hasRequests, mostRequests } from "./questions.ts";
 export { lengthenFault } from "./replacement.ts";
+export { removeNeedlessPauses } from "./replay.ts";
 export { isRefusal } from "./search.ts";
 export { mayDrift } from "./steps/diagrams.ts";
 export { isPartlyPromised, spareStore } from "./store-promises.ts";

@@ -114,6 +114,26 @@ export function replayRuns(
   return [...found.values()];
 }
 
+/**
+ * Replaces each missed, late or extra tick that a finite counterexample does not need by an ordinary one. A search for
+ * a shortest run takes them alike, but a reader takes each for a cause.
+ */
+export function removeNeedlessPauses(
+  model: Model,
+  where: Pick<Exploration, "scenario" | "parameters">,
+  claim: Claim,
+  given: Trace,
+): Trace {
+  let trace = given;
+  for (let at = 0; at < trace.steps.length && trace.repeatsFrom === undefined; at++) {
+    const step = trace.steps[at]!;
+    if (!step.action.type.endsWith("Tick")) continue;
+    const steps = trace.steps.with(at, { ...step, action: { type: "tick" } });
+    trace = replayRuns(model, where, [claim], [{ trace: { ...trace, steps } }])[0]?.trace ?? trace;
+  }
+  return trace;
+}
+
 /** The runs that violate a claim. */
 export function listCounterexamples(verdicts: readonly Verdict[]): readonly KnownRun[] {
   return verdicts.flatMap(({ claim, verdict, trace, liveness }) =>

@@ -9,7 +9,7 @@ import { findCrisis } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/entry.ts";
 import { isLuckIn } from "../../catalogue/promised.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
-import { asWidest, isOpenClaim, usualStatesOfACell } from "../../checker/decide/index.ts";
+import { asWidest, isOpenClaim, removeNeedlessPauses, usualStatesOfACell } from "../../checker/decide/index.ts";
 import type { ClaimResult, Decision, Exploration } from "../../checker/index.ts";
 import { findForeign } from "../../checker/semantics/foreign.ts";
 import { asFound } from "../../matrix/answer.ts";
@@ -62,9 +62,10 @@ export function gatherSubject(
   });
   const quotedCode = listQuotedCode(faults.map(({ decision }) => decision));
   const sources = readSources(protocol, directory, target.folder);
-  const findCounterexample = (claim: string): Counterexample | undefined => {
+  const findCounterexample = (violated: Claim): Counterexample | undefined => {
+    const claim = violated.name;
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
-      const { decision } = faults[explored.indexOf(one)]!;
+      const { entry, decision } = faults[explored.indexOf(one)]!;
       const verdict = decision.verdicts.find((other) => other.claim === claim)!;
       const { trace, evidence } = verdict;
       const { scenario } = evidence;
@@ -72,16 +73,20 @@ export function gatherSubject(
       const needs = changes.length === 0 ? undefined : `It needs ${changes.join(" ")}.`;
       // A defect comes first. Without faults, and without repeated messages, a trace is easier to follow.
       const effort = (finding.claimed ? 0 : 4) + (one.name === "calm" ? 0 : scenario.network === "duplicating" ? 2 : 1);
-      return trace === undefined ? [] : [{ explored: one, trace, effort, needs, verdict }];
+      const where = { scenario, parameters: decision.parameters };
+      return trace === undefined ? [] : [{ explored: one, effort, needs, verdict, model: entry.model, where }];
     });
     const [easiest] = found.sort((a, b) => a.effort - b.effort);
     if (easiest === undefined) return undefined;
-    const { trace, verdict } = easiest;
+    const { verdict, model, where } = easiest;
+    const trace = removeNeedlessPauses(model, where, violated, verdict.trace!);
     const readsDisk = trace.steps.some(({ action }) => action.type === "restart");
     return {
-      ...easiest,
+      explored: easiest.explored,
+      needs: easiest.needs,
+      trace,
       mayBeLonger: !isShortest(verdict),
-      saved: saveRun(verdict, protocol, { target, directory }),
+      saved: saveRun({ ...verdict, trace }, protocol, { target, directory }),
       durable: readsDisk ? sources.findQuote("durable") : undefined,
     };
   };
@@ -90,7 +95,7 @@ export function gatherSubject(
     .map((claim) => ({
       ...sources.explain(claim),
       standardName: isBuiltIn || isReadyMade(claim) ? standardClaimNames[claim.name] : undefined,
-      counterexample: findCounterexample(claim.name),
+      counterexample: findCounterexample(claim),
       outlooks: faults.flatMap((fault) => findOutlook(fault, claim.name)),
     }));
   const original = explained.find(({ reasonFrom }) => reasonFrom !== undefined)?.reasonFrom;

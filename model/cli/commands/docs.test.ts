@@ -330,3 +330,29 @@ test("With a store, the page says that recovery assumes a restart", { tags: "lon
   const page = await document("lease", lease, "--crisis", "crash-and-return", "--bound", "epoch=2");
   expect(page).toContain("Left out: recovery if the crashed process stays down under crash and return.");
 });
+
+test("A story has no pause that its run does not need", { tags: "long" }, async () => {
+  const ranks = `import { atMostOneLeads, everythingBut, send, setTimer } from "interregnum";
+const beat = ({ self, processes }) => [
+  { leader: self },
+  ...processes.filter((to) => to !== self).map((to) => send(to, "beat")),
+  setTimer("beat"),
+];
+const protocol = {
+  name: "ranks",
+  durable: () => null,
+  init: () => ({ leader: null }),
+  leadership: (_, { leader }) => ({ leader }),
+  timers: ({ self }) => ({ silence: 1 + 2 * self, beat: 1 }),
+  step(cluster, state, event) {
+    if (event.type === "start") return [state, setTimer("silence")];
+    if (event.type === "receive") return [{ leader: event.from }, setTimer("silence")];
+    return (state.leader === cluster.self) === (event.timer === "beat") ? beat(cluster) : [state];
+  },
+};
+export default { protocol, claims: [atMostOneLeads(everythingBut())] };
+`;
+  const page = await document("ranks", ranks, "--crisis", "paused-process");
+  expect([...page.matchAll(/process (\d) misses it/g)].map(([, process]) => process)).toEqual(["1"]);
+  await expectRunsToReplay(page, ["at most one leads"]);
+});

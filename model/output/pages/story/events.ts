@@ -2,16 +2,16 @@
  * Chooses the steps of a counterexample that its story tells.
  *
  * @remarks
- * A step is told if it is a fault or a request, if it changes the state of a process, or if it sends a message whose
- * arrival or loss is told. So the story begins with the first cause, and leaves out ticks and idle heartbeats. The last
- * step is always told, and so is each step of a process in a loop.
+ * The story has each fault, each request, and each step that changes the state of a process. If it has the arrival or
+ * loss of a message, it also has the step that sends it. So it begins with the first cause, and leaves out ticks and idle
+ * heartbeats. It always has the last step, and each step of a process in a loop.
  */
 import type { Effect } from "../../../../spec/effect.ts";
 import { isEqual } from "../../../../spec/values.ts";
 import { canonical, type ProcessSnapshot, type Trace } from "../../../checker/index.ts";
 import { type CausalStep, causalTraceOf, processIn } from "../../trace/causes.ts";
 
-/** A step that is told. */
+/** A step of the story. */
 export interface StoryEvent extends CausalStep {
   /** Whether its message arrives more often than it was sent. */
   readonly isCopy: boolean;
@@ -22,7 +22,7 @@ export interface StoryEvent extends CausalStep {
   readonly is?: ProcessSnapshot;
 }
 
-/** The steps that are told, in their order. */
+/** The steps of the story, in their order. */
 export function listEvents(trace: Trace): readonly StoryEvent[] {
   const { episodes } = causalTraceOf(trace);
   const copies = listCopies(trace);
