@@ -31,6 +31,12 @@ const firstQuestions = {
   redis: "reference/stores/redis.html",
   postgres: "reference/stores/postgres.html",
   "cron job": "guides/cron-job.html",
+  tutorial: "guides/learn-leader-election.html",
+  "getting started": "guides/keep-a-leader.html",
+  visualize: "concepts/exploring.html",
+  "why odd number of nodes": "concepts/glossary.html#quorum",
+  "what happens when the leader crashes": "concepts/glossary.html#failover",
+  "what is a term": "concepts/glossary.html#epoch",
   "check my protocol": "guides/check-a-protocol.html",
 };
 
