@@ -355,6 +355,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     expect(await page.locator(".diff .removed").textContent()).toContain("!isFree");
     // A run that goes on differently has the change in its address, and the worker knows the changed code.
     await page.keyboard.press("ArrowLeft");
+    await says(page, "Can “one leader per epoch” be violated?");
     await says(page, "Yes, in 1 step from here.");
     await press(page, "Show me");
     await says(await opened(new URL(page.url()).hash), "It has happened: this violates “one leader per epoch”");
@@ -413,6 +414,21 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
         .waitFor();
       expect(await readFocus()).toBe("How many processes");
     }
+  });
+
+  test("The focus goes from a choice to the next one, and Back returns it to a cell of the map", async () => {
+    const page = await opened("#bully/partition", { viewport: { width: 390, height: 660 } });
+    await page.getByRole("button", { name: "A tick passes" }).press("Enter");
+    await page.locator(".next .choice:focus").waitFor();
+    const { y } = (await page.locator(".last-step", { hasText: "A tick passes" }).boundingBox())!;
+    expect([y >= 0, y < 660]).toEqual([true, true]);
+
+    const map = await opened("#map");
+    const cell = map.locator('a[href="#map/token-ring/partition"]');
+    await cell.press("Enter");
+    await map.locator(".stage").waitFor();
+    await map.goBack();
+    await cell.and(map.locator(":focus")).waitFor();
   });
 
   test("At 390 pixels, what a button starts is on the screen, and so are cells of the map", async () => {

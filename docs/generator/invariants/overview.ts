@@ -17,7 +17,7 @@ export function writeOverview(algorithms: readonly Subject[]): string {
 
 An *invariant* is true at every moment of every run, in whatever order messages arrive, timers fire and processes crash. These pages explain ${claims} claims about ${algorithms.length} algorithms, most of them invariants: what each promises, why it holds, which lines of the reducer keep it, and what happens without them. They are generated from the claims and the checker's results.
 
-Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. [The claims about the hosts](hosts/README.md) cover their lifecycle, jobs and spread. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [a shorter page for your protocol](../reference/checker/documenting.md), with its claims, verdicts and counterexamples. That page does not quote or change your reducer.
+Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. [The claims about the hosts](hosts/README.md) cover their lifecycle, jobs and spread. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [a shorter page for your protocol](../reference/checker/documenting.md), with its claims, verdicts and counterexamples. That page quotes your reducer, but does not change it.
 
 ## The main claim of each algorithm
 

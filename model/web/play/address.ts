@@ -11,6 +11,7 @@
  * fitted to the algorithm, as with `--crisis`. In any other address, `CHANGES` has that fit.
  */
 
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { findMeant } from "../../../spec/spelling.ts";
 import { listEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { readStoredParameters } from "../../catalogue/earlier/switches.ts";
@@ -213,7 +214,11 @@ function follow(setting: Setting, codes: readonly string[]): Pick<Run, "game" | 
 function withClaim({ run, problem }: Opened, wanted: string): Opened {
   const claims = listClaims(run.game);
   const found = findClaims(wanted.replaceAll(slash, "/"), claims);
-  if (found.length === 1) return { run, claim: found[0]!.name, problem };
+  if (found.length === 1) {
+    const [claim] = found as [Claim];
+    const lacksLoop = isLiveness(claim) && run.loopFrom === undefined && problem !== null;
+    return { run, claim: lacksLoop ? null : claim.name, problem };
+  }
   const names = claims.map(({ name }) => plainName(name));
   const why = found.length === 0 ? describeUnknown("claim", wanted, names) : `“${wanted}” fits several claims.`;
   // The steps are still worth showing. Without any, the screen would answer a question that was not asked.

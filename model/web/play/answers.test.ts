@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { pinned, pinnedRecoveries, pinnedRequests } from "../../catalogue/pins.ts";
 import { mapOf } from "../../matrix/map.ts";
 import { codesOf, open } from "./address.ts";
-import { type Answers, answerFromHere, answerFromStart, chooseTone } from "./answers.ts";
+import { type Answers, answerFromHere, answerFromStart, chooseTone, holdsAlways } from "./answers.ts";
 import { fitSetting } from "./game.ts";
 import { lookAhead } from "./lookahead.ts";
 import { findIn, type Report } from "./question.ts";
@@ -46,9 +46,16 @@ test("Only a claim that holds from the start is good", () => {
   const answers = ask("bully/calm", oneLeads);
   expect([chooseTone(answers, oneLeads), answerFromHere(answers, oneLeads)]).toEqual([
     "good",
-    "No. It cannot happen in any run.",
+    "No, in no run with these faults.",
   ]);
   expect(chooseTone({ ...answers, start: null }, oneLeads)).toBe("open");
+});
+
+test("A claim that holds outside its premises is not good, as the map has it in brackets", () => {
+  const answers = ask("lease/fast-clock", oneLeads);
+  expect(map["lease"]!["fast-clock"]!.marks[0]).toMatchObject({ word: "one", isPromised: false });
+  expect([holdsAlways(answers, oneLeads), chooseTone(answers, oneLeads)]).toEqual([true, "open"]);
+  expect(chooseTone(ask("lease/calm", oneLeads), oneLeads)).toBe("good");
 });
 
 test("Raft's writes are not safe with a lost disk", { tags: "long" }, () => {

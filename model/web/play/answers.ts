@@ -26,10 +26,17 @@ export function holdsAlways({ start, isReached }: Answers, claim: string): boole
   return isReached && findIn(start, claim)?.verdict === "holds";
 }
 
-/** A claim is only `good` if it holds both from here and from the start. */
+/** Whether a claim holds from the start only with these amounts of its faults, for all that is promised. */
+export function isLuck({ start }: Answers, claim: string): boolean {
+  const finding = findIn(start, claim);
+  return isKept(finding) && finding!.isLuck === true;
+}
+
+/** A claim is only `good` if it holds both from here and from the start, and not by luck. */
 export function chooseTone(answers: Answers, claim: string): Tone {
   const here = findIn(answers.here, claim);
   if (here?.verdict === "violated") return "bad";
+  if (isLuck(answers, claim)) return "open";
   return holdsAlways(answers, claim) || (isKept(here) && isKept(findIn(answers.start, claim))) ? "good" : "open";
 }
 
@@ -42,7 +49,7 @@ export function answerFromHere(answers: Answers, claim: string): string {
     if (repeatsFrom !== null) return "Yes: from here it can go on forever like that.";
     return `Yes, in ${counted(codes.length, "step")} from here.`;
   }
-  if (holdsAlways(answers, claim)) return "No. It cannot happen in any run.";
+  if (holdsAlways(answers, claim)) return "No, in no run with these faults.";
   if (finding?.verdict === "holds") return "Not from here on, whatever happens next.";
   if (finding?.verdict === "holds within bounds") return `Not from here on, ${describeBounds(finding)}.`;
   return `From here: ${describeOpen(here)}.`;
@@ -71,7 +78,8 @@ export function describeKept(answers: Answers, claim: string): string {
   const chance = (finding ?? findIn(answers.start, claim))?.isAlmostSure
     ? ", with probability 1: timers are random"
     : "";
-  if (holdsAlways(answers, claim)) return chance === "" ? "holds in every run" : `holds from the start on${chance}`;
+  if (holdsAlways(answers, claim))
+    return chance === "" ? "holds in every run with these faults" : `holds from the start on${chance}`;
   if (finding?.verdict === "holds") return `holds from here on${chance}`;
   if (finding?.verdict === "holds within bounds") return `holds from here on, ${describeBounds(finding)}`;
   return answers.here?.isDone === true ? "undecided from here" : "not known yet from here";

@@ -9,15 +9,17 @@ import type { Claim } from "../../../spec/claim.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/entry.ts";
 import { leadersClaims } from "../../catalogue/leaders.ts";
+import { isOnePromisedIn, isPromisedIn } from "../../catalogue/promised.ts";
 import { asWidest } from "../../checker/decide/index.ts";
 import type { ClaimResult, DecideOptions, Scenario, Verdict } from "../../checker/index.ts";
 import { decideClaims } from "../../matrix/any-entry.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import { addressOf, placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
-import { addChanges, boundsFrom, endlessClaims, type Game, gameOf, isAboutWhatFollows } from "./game.ts";
+import { addChanges, boundsFrom, endlessClaims, type Game, gameOf, isAboutWhatFollows, playedFaults } from "./game.ts";
 import { changesIn } from "./given.ts";
 import type { Finding, Question, Report } from "./question.ts";
+import { oneLeads, toldApart } from "./words.ts";
 
 /** Answers a question, and yields the results so far from time to time. */
 export function* lookAhead(question: Question): Generator<Report> {
@@ -92,6 +94,7 @@ function describeResult(game: Game, codes: Question["codes"], result: ClaimResul
       claim,
       verdict,
       ...(verdict === "holds within bounds" && { bounds }),
+      ...(isLuck(game, claim) && { isLuck: true }),
       ...(liveness?.almostSurely === true && { isAlmostSure: true }),
     };
   }
@@ -103,6 +106,15 @@ function describeResult(game: Game, codes: Question["codes"], result: ClaimResul
   const needs = listed(Object.keys(more).map((field) => describeNeed(field, evidence.scenario)));
   const way = { codes: all.slice(1), repeatsFrom };
   return { claim, verdict, way, address: addressOf(run, claim), ...(needs !== "" && { needs }) };
+}
+
+/** Whether the faults of a game lie outside the premises on which the number of its leaders rests. */
+function isLuck(game: Game, claim: string): boolean {
+  const { setting, algorithm } = game;
+  if (algorithm.isExhibit === true) return false;
+  const crisis = playedFaults.get(setting.faults.join("+"))?.name ?? null;
+  const entry = { ...makeEntry(game, null), row: setting.algorithm, crisis, model: algorithm.model };
+  return claim === oneLeads ? !isOnePromisedIn(entry) : claim === toldApart && !isPromisedIn(entry);
 }
 
 function describeNeed(field: string, scenario: Scenario): string {

@@ -31,6 +31,8 @@ export interface Finding {
   readonly bounds?: Readonly<Record<string, number>>;
   /** Set if it holds with probability 1, but not in every fair run. */
   readonly isAlmostSure?: true;
+  /** Set if it holds outside the premises, where the map has brackets. */
+  readonly isLuck?: true;
   /** The steps that violate it. */
   readonly way?: Way;
   /** For a violation from the start: the address of its run. */

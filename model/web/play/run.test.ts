@@ -59,8 +59,6 @@ test.each([
   ["bully/partition/3/7!d1-2", "There is no initial state 7"],
   ["bully/partition/3/0!d1-2@5", "It names step 5"],
   ["bully/partition/3/0!d1-2~2", "It names step 2"],
-  ["bully/partition/3/0!d1-2~1?one-leads-for-good", "has a loop after step 1"],
-  ["bully/leader-crash/3/0!d1-2.d1-3~0?one-leads-for-good", "has a loop after step 0"],
   ["bully/partition/3/0!/more", "“more” is no object of JSON"],
   ['bully/partition/3/0!/{"loses":1}', "loses"],
   ["raft/amnesia/3/?one-vote-per-turn", "Did you mean “one-vote-per-term”?"],
@@ -71,11 +69,17 @@ test.each([
 });
 
 test("An address keeps a loop, and a claim about infinite runs", () => {
-  const address = "lelann/leader-crash/3/0!c1.x2-1~2@1?one-leads-for-good";
+  const address = "lelann/leader-crash/3/0!c3.x1-3.d2-1.x1-3.d3-2.d2-1.x1-3~7@1?one-leads-for-good";
   const { run, claim, problem } = open(address);
-  expect([run.loopFrom, claim, problem]).toEqual([2, "one leads for good", null]);
+  expect([run.loopFrom, claim, problem]).toEqual([7, "one leads for good", null]);
   expect(addressOf(run, claim)).toBe(address);
   expect(take(run, run.places[2]!).loopFrom).toBeUndefined();
+});
+
+test.each(["0!d1-2~1", "0!d1-2.d1-3~0"])("The run %s is shown without its loop, since it cannot repeat", (steps) => {
+  const { run, claim, problem } = open(`bully/partition/3/${steps}?one-leads-for-good`);
+  expect(problem).toContain("The address has a loop after step");
+  expect([run.loopFrom, run.at > 0, claim]).toEqual([undefined, true, null]);
 });
 
 test("Faults are fitted to the algorithm in a typed address, and again when it changes", () => {

@@ -14,7 +14,7 @@ interface Event {
   readonly isCause: boolean;
 }
 
-/** Of the changes of the lead, only so many are told. */
+/** Of the changes of the lead, only so many are named. */
 const mostChanges = 4;
 
 /** The story of the first `count` steps; all by default. */
@@ -30,7 +30,7 @@ export function tellRun(trace: Trace, count: number = trace.steps.length): strin
     return same[0] === event ? [`In steps ${listed(same.map(({ step }) => String(step)))}, ${event.text}.`] : [];
   });
   const opening = `${capitalize(groupInWords(first, names))} ${first.length === 1 ? "leads" : "lead"} from the start.`;
-  const omission = `Not told: ${counted(skipped.length, "earlier change")} of the lead.`;
+  const omission = `This leaves out ${counted(skipped.length, "earlier change")} of the lead.`;
   return [...(first.length === 0 ? [] : [opening]), ...sentences, ...(skipped.length === 0 ? [] : [omission])].join(
     " ",
   );

@@ -13,14 +13,14 @@ import { Museum } from "./museum.tsx";
 import { listScripts, loadExhibits } from "./museum-data.ts";
 import { Play } from "./play.tsx";
 import { useOwnFile } from "./use-own-file.ts";
-import { useKeptFocus } from "./use-place.ts";
+import { type Place, readPlace, returnTo, useKeptFocus } from "./use-place.ts";
 import { findView, type View } from "./views.ts";
 import { Watch } from "./watch.tsx";
 
 let visits = 0;
 
-/** How far the map and the museum were scrolled when the user left them. */
-const scrolled = new Map<string, number>();
+/** Where the user has left the map and the museum. */
+const places = new Map<string, Place>();
 
 /** @param thrown - the message of the error that the user's file has thrown, or `null` */
 export function App({ thrown }: { readonly thrown: string | null }): JSX.Element | null {
@@ -34,7 +34,7 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
     const onAddress = (): void => {
       const to = addressNow();
       if (to === address.current) return;
-      if (address.current === "map" || address.current === "museum") scrolled.set(address.current, scrollY);
+      if (address.current === "map" || address.current === "museum") places.set(address.current, readPlace());
       address.current = to;
       const show = (found: View): void => {
         if (address.current === to) setShown({ view: found, visit: ++visits });
@@ -50,7 +50,7 @@ export function App({ thrown }: { readonly thrown: string | null }): JSX.Element
     addEventListener("hashchange", onAddress);
     return () => removeEventListener("hashchange", onAddress);
   }, []);
-  useLayoutEffect(() => scrollTo(0, scrolled.get(view?.name ?? "") ?? 0), [visit]);
+  useLayoutEffect(() => returnTo(places.get(view?.name ?? "")), [visit]);
   useKeptFocus();
   const ownProblem = useOwnFile(thrown);
   /** Opens another run. The browser's Back returns to the one before. */

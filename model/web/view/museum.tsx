@@ -108,6 +108,7 @@ export function ExhibitCard({ exhibit, isBuggy, isExplained }: ExhibitCardProps)
             <DiffRow key={i} kind={kind} text={text.slice(indent)} />
           ))}
       </pre>
+      {isBuggy && <p class="faint">− is the correct code, + is the bug.</p>}
       {!isBuggy && <h3>What the bug does</h3>}
       {story.slice(isExplained ? 1 : 0).map((paragraph) => (
         <p key={paragraph}>

@@ -251,6 +251,10 @@ export function Play({ run, claim, isSought, tour, about, onRun, onOpen, onProbl
           </section>
           <section class="card next" aria-labelledby="next">
             <h2 id="next">What happens next?</h2>
+            <p class="last-step" aria-hidden="true">
+              {last !== null && `Step ${at}: ${last}. `}
+              <strong>{headline.title}</strong>
+            </p>
             <AllChoices {...{ choices, names, hint }} timing={describeTiming(game.scenario)} onTake={takeMove} />
           </section>
         </div>

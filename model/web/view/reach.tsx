@@ -1,7 +1,9 @@
 /** Answers whether the claim that the screen is about can be violated. */
 import type { JSX } from "preact";
+import { nameClaim } from "../../output/text/claims.ts";
 import type { Way } from "../play/along.ts";
-import { answerFromHere, chooseTone, holdsAlways } from "../play/answers.ts";
+import { answerFromHere, chooseTone, holdsAlways, isKept, isLuck } from "../play/answers.ts";
+import { describeFaults } from "../play/premises.ts";
 import { findIn } from "../play/question.ts";
 import { listViolatedIn, type Run } from "../play/run.ts";
 import { oneLeads, toldApart } from "../play/words.ts";
@@ -27,6 +29,7 @@ interface ReachProps {
 
 export function Reach(props: ReachProps): JSX.Element {
   const { run, focus, answers } = props;
+  const focused = run.game.simulation.claims.find(({ name }) => name === focus)!;
   const asksApart = focus === oneLeads && isApartOpen(run, answers);
   const isUndecided = (claim: string): boolean =>
     chooseTone(answers, claim) === "open" &&
@@ -36,7 +39,7 @@ export function Reach(props: ReachProps): JSX.Element {
       <Answer
         {...props}
         claim={focus}
-        question={focus === oneLeads ? "Can two lead at once?" : "Can it be violated?"}
+        question={focus === oneLeads ? "Can two lead at once?" : `Can “${nameClaim(focused)}” be violated?`}
       />
       {asksApart && <Answer {...props} claim={toldApart} question="Can that be a split brain, in one epoch?" />}
       {asksApart && chooseTone(answers, toldApart) === "good" && (
@@ -77,6 +80,7 @@ function Answer(props: ReachProps & { readonly claim: string; readonly question:
       <h3>{question}</h3>
       <p class={`answer ${isNow ? "bad" : chooseTone(answers, claim)}`}>{isNow ? "Yes: it has happened." : text}</p>
       {!isNow && !isWaiting && <FromStart {...{ answers, claim }} wording={["yes", "no"]} />}
+      {!isNow && !isWaiting && isKept(findIn(answers.start, claim)) && <Amount {...{ run, answers, claim }} />}
       {!isNow && way !== undefined && way.codes.length > 0 && (
         <div class="row">
           {onHint !== undefined && (
@@ -91,4 +95,17 @@ function Answer(props: ReachProps & { readonly claim: string; readonly question:
       )}
     </>
   );
+}
+
+/** A no covers only the amounts of the faults that the game has. */
+function Amount({
+  run,
+  answers,
+  claim,
+}: Pick<ReachProps, "run" | "answers"> & { readonly claim: string }): JSX.Element | null {
+  const luck = isLuck(answers, claim)
+    ? " The algorithm does not promise this here: more of such faults may break it."
+    : "";
+  const text = `${describeFaults(run.game)}${luck}`;
+  return text === "" ? null : <p class="faint">{text}</p>;
 }

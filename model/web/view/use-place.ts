@@ -16,8 +16,8 @@ function isUsable(control: Element): boolean {
 }
 
 /**
- * If the focused control is gone or disabled, the focus goes to one of the same name. Without one, it goes to the card
- * that the control was in, or else to the heading of the page.
+ * If the focused control is gone or disabled, the focus goes to one of the same name, or from a choice to the first
+ * choice. Without one, it goes to the card that the control was in, or else to the heading of the page.
  */
 export function useKeptFocus(): void {
   useEffect(() => {
@@ -33,9 +33,11 @@ export function useKeptFocus(): void {
       const twin = [...document.querySelectorAll<HTMLElement>(controls)].find(
         (one) => isUsable(one) && nameControl(one) === name,
       );
-      const next = twin ?? (card?.isConnected === true ? card : document.querySelector<HTMLElement>("h1"));
+      const heir =
+        twin ?? (control.matches(".next .choice") ? document.querySelector<HTMLElement>(".next .choice") : null);
+      const next = heir ?? (card?.isConnected === true ? card : document.querySelector<HTMLElement>("h1"));
       if (next === null) return;
-      if (next !== twin) next.tabIndex = -1;
+      if (next !== heir) next.tabIndex = -1;
       next.focus({ preventScroll: true });
     };
     // After a click on nothing, the focus stays away.
@@ -52,6 +54,23 @@ export function useKeptFocus(): void {
       removeEventListener("pointerdown", forget);
     };
   }, []);
+}
+
+/** Where the user has left a list: how far it was scrolled, and the address of the link that had the focus. */
+export interface Place {
+  readonly scrolled: number;
+  readonly link: string | null;
+}
+
+export function readPlace(): Place {
+  return { scrolled: scrollY, link: document.activeElement?.closest("main a")?.getAttribute("href") ?? null };
+}
+
+/** Goes back to a place, or to the top of a page that was not left before. */
+export function returnTo(place: Place | undefined): void {
+  scrollTo(0, place?.scrolled ?? 0);
+  const links = [...document.querySelectorAll<HTMLElement>("main a[href]")];
+  links.find((link) => link.getAttribute("href") === place?.link)?.focus({ preventScroll: true });
 }
 
 /** Scrolls to the picture before something plays in it. On a narrow screen, the buttons that start that are below it. */
