@@ -11,6 +11,7 @@
  * fitted to the algorithm, as with `--crisis`. In any other address, `CHANGES` has that fit.
  */
 
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { findMeant } from "../../../spec/spelling.ts";
 import { listEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { readStoredParameters } from "../../catalogue/earlier/switches.ts";
@@ -179,7 +180,24 @@ function openSteps(setting: Setting, steps: string): Opened {
     const problem = `The address has ${count} steps. Step ${places.length} is not possible here, so the run ends before it.`;
     return { run, claim: null, problem };
   }
-  return { run: loop === undefined ? run : { ...run, loopFrom: Number(loop) }, claim: null, problem: null };
+  if (loop === undefined) return { run, claim: null, problem: null };
+  const loopFrom = Number(loop);
+  if (canRepeat(run, codes, loopFrom)) return { run: { ...run, loopFrom }, claim: null, problem: null };
+  const problem = `The address has a loop after step ${loopFrom}. This run cannot go on like that, so it is shown without one.`;
+  return { run, claim: null, problem };
+}
+
+/**
+ * Whether the steps of a loop can be taken once more, or an empty loop is at rest. A saved protocol keeps its address,
+ * and may no longer loop. The states at both ends cannot be compared, since terms may have risen.
+ */
+function canRepeat({ game, places }: Run, codes: readonly string[], loopFrom: number): boolean {
+  const loop = codes.slice(loopFrom + 1);
+  if (loop.length > 0) return placesOf(game, [...codes, ...loop]).length === codes.length + loop.length;
+  const last = places.at(-1)!;
+  return choicesAt(game.simulation, last)
+    .filter(({ action }) => ["start", "deliver", "timeout", "tick"].includes(action.type))
+    .every(({ outcomes }) => outcomes.every(({ to }) => to.state.join() === last.state.join()));
 }
 
 /** The run of the codes. If a step is no longer possible, it is that of an earlier version which takes them all. */
@@ -196,7 +214,11 @@ function follow(setting: Setting, codes: readonly string[]): Pick<Run, "game" | 
 function withClaim({ run, problem }: Opened, wanted: string): Opened {
   const claims = listClaims(run.game);
   const found = findClaims(wanted.replaceAll(slash, "/"), claims);
-  if (found.length === 1) return { run, claim: found[0]!.name, problem };
+  if (found.length === 1) {
+    const [claim] = found as [Claim];
+    const lacksLoop = isLiveness(claim) && run.loopFrom === undefined && problem !== null;
+    return { run, claim: lacksLoop ? null : claim.name, problem };
+  }
   const names = claims.map(({ name }) => plainName(name));
   const why = found.length === 0 ? describeUnknown("claim", wanted, names) : `“${wanted}” fits several claims.`;
   // The steps are still worth showing. Without any, the screen would answer a question that was not asked.

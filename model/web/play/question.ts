@@ -1,6 +1,5 @@
 /** What the page asks its worker, and the reports that it gets. */
 import type { VerdictName } from "../../checker/index.ts";
-import type { Mark } from "../../matrix/marks.ts";
 import type { Way } from "./along.ts";
 import type { Setting } from "./game.ts";
 
@@ -21,9 +20,8 @@ export interface Question {
  *
  * - `steps`: the claims about states and steps
  * - `runs`: the claims about infinite runs
- * - `row`: the cells of the map
  */
-export type Topic = "steps" | "runs" | "row";
+export type Topic = "steps" | "runs";
 
 /** The verdict on a claim. */
 export interface Finding {
@@ -33,23 +31,14 @@ export interface Finding {
   readonly bounds?: Readonly<Record<string, number>>;
   /** Set if it holds with probability 1, but not in every fair run. */
   readonly isAlmostSure?: true;
+  /** Set if it holds outside the premises, where the map has brackets. */
+  readonly isLuck?: true;
   /** The steps that violate it. */
   readonly way?: Way;
   /** For a violation from the start: the address of its run. */
   readonly address?: string;
   /** What that run needs beyond the faults of the game, such as `1 request`. */
   readonly needs?: string;
-}
-
-/** A cell for a user's protocol. */
-export interface OwnCell {
-  /** The name of its crisis, as it is typed. */
-  readonly fault: string;
-  readonly mark: Mark;
-  readonly recovery: Mark;
-  /** The run that shows the worse line; the beginning if both are good. */
-  readonly address: string;
-  readonly explored: string;
 }
 
 /** The results so far. */
@@ -59,8 +48,6 @@ export interface Report {
   readonly states: number;
   /** Until it is done, only the violations. */
   readonly findings: readonly Finding[];
-  /** The cells that are done, if the question was about the row. */
-  readonly cells?: readonly OwnCell[];
   /** The reason for a failure, if there was one. */
   readonly problem?: string;
 }
