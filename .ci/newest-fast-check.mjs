@@ -5,7 +5,7 @@ import * as fc from "fast-check";
 import { changRobertsModel } from "interregnum/chang-roberts/model";
 import { arbitraryRuns } from "interregnum/testing";
 
-const page = readFileSync("node_modules/interregnum/docs/reference/testing/reducers.md", "utf8");
+const page = readFileSync("node_modules/interregnum/docs/reference/testing/README.md", "utf8");
 const [, example] = /```ts\n(import [^\n]*"fast-check";\n.*?)```/s.exec(page);
 writeFileSync("example.mjs", example);
 await import("./example.mjs");

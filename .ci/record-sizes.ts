@@ -52,6 +52,6 @@ for (const row of rows) {
   if (row === "interregnum/NAME") rewrite("README.md", /[\d.]+(?= kB to a bundle)/, kilobytes);
 }
 const megabytes = roundUp(measureSmallPackage() / 1e6);
-for (const page of [sizesPage, "README.md"]) rewrite(page, /(?<=installs )[\d.]+(?= MB)/, megabytes);
-rewrite(sizesPage, /(?<= MB in version )\S+(?=\. )/, version);
+rewrite("docs/install.md", /(?<=installs )[\d.]+(?= MB)/, megabytes);
+rewrite("docs/install.md", /(?<= MB in version )\S+(?=\. )/, version);
 rewrite(sizesPage, /(?<=measured for version )\S+(?=\. )/, version);

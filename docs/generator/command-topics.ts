@@ -3,7 +3,7 @@
 /** How machines share the runs of a command. */
 export const machinesSection: string = `## Several machines
 
-\`matrix\`, \`connectivity\`, \`walks\` and \`soak\` make many independent runs, which machines can share. Each run then starts a process, so sharing pays only for a command that takes more than a few minutes. A single \`check\` cannot be shared: [make the model smaller](../checker/large-models.md) instead.
+\`matrix\`, \`connectivity\`, \`walks\` and \`soak\` make many independent runs, which machines can share. Each run then starts a process, so sharing pays only for a command that takes more than a few minutes. A single \`check\` cannot be shared: [make the model smaller](../checker/unfinished.md#state-explosion-which-option-to-try) instead.
 
 ### Shards
 
@@ -43,7 +43,7 @@ A command ends with status 2 and names the cause if a file is damaged or too lar
 | file | largest size |
 |---|---|
 | trace, part from \`--shard\`, [expected table](../checker/ci.md#the-file) | 256 MB |
-| [log](../checker/ports.md#logs) | 4096 MB, and 64 MB for a line |
+| [log](../checker/other-languages.md#logs) | 4096 MB, and 64 MB for a line |
 | script of \`run\` | 1 MB |
 | checkpoint | no limit |
 

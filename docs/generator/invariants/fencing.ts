@@ -38,7 +38,7 @@ const appendix = [
     "**Transactions.** `raiseFence` accepts only the epoch that equals the fence, and its transactions hold a shared lock on the fence's row until they commit. It is tested on real servers, and is not modelled.",
     "**Progress.** No claim says that a leader's write is accepted in the end.",
   ]),
-  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker), and compare all counts and verdicts.`,
+  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/semantics.md#tests-of-the-checker), and compare all counts and verdicts.`,
 ];
 
 /** The subject of the page `fencing.md`. */

@@ -86,7 +86,7 @@ Each algorithm has a second page, *Details*. It has the variants with other para
 - The checker must reach the claim's *witness* (a cover property), a state such as one with a leader.
 - The claim's own *condition* must occur. That is the part of its formula before ⇒. If a value must never fall, it has to rise. A few claims have a stricter condition: “leaders are up to date” needs logs that differ.
 
-Some check marks have no ≤ although their scenario has a bound. There, a second search has confirmed the claim without that bound, usually in [the graph for all terms](../reference/checker/all-terms.md).
+Some check marks have no ≤ although their scenario has a bound. There, a second search has confirmed the claim without that bound, usually in [the graph for all terms](../reference/checker/unfinished.md#a-verdict-for-all-terms).
 
 Some algorithms take [requests](../concepts/glossary.md#request), such as a command for a log or a call to resign. The scenarios of their tables have none, unless the page says so. \`interregnum check\` also tries requests. If it finds a violation of a claim with one, the table shows that violation.
 

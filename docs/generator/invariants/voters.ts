@@ -13,7 +13,7 @@ import { origin } from "./subjects.ts";
 
 const opening = [
   "During a rollout, the processes of a cluster have different lists of members. If each counted votes by its own list, two groups could each have a majority. This page shows how the host between processes changes the membership safely. An [epoch](../concepts/glossary.md#epoch-term-ballot-view) (term) is the number of an election.",
-  "[How to change the processes](../reference/hosts/processes.md#change-the-processes) · [How to read this page](README.md#how-to-read-a-page)",
+  "[How to change the processes](../production/membership.md#change-the-processes) · [How to read this page](README.md#how-to-read-a-page)",
 ];
 
 const argument = [
@@ -46,7 +46,7 @@ const appendix = [
     "**A lost file together with a partition.** A process that has forgotten the latest roster can help a candidate with an earlier one, if it reaches nobody else.",
     "**Handovers, connections that end, witnesses, addresses, a rival that stops, and the clock that a voter reads for a candidate.** These are tested on the host, and are not modelled. The model treats each message between two clusters as a new call, which the host refuses.",
   ]),
-  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker). Decision diagrams confirm the counts of the scenarios with timely messages and fewer than 600,000 states, and of some larger ones. The other counts come from one search.`,
+  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/semantics.md#tests-of-the-checker). Decision diagrams confirm the counts of the scenarios with timely messages and fewer than 600,000 states, and of some larger ones. The other counts come from one search.`,
 ];
 
 /** The subject of the page `voters.md`. */

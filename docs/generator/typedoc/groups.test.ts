@@ -7,6 +7,7 @@ test("A new page falls into the group of its folder", () => {
   expect(groupOf("guides/something-new.md")).toBe("Guides");
   expect(groupOf("concepts/more/something-new.md")).toBe("Concepts");
   expect(groupOf("architecture.md")).toBe("Reference");
+  expect(groupOf("install.md")).toBe("Guides");
 });
 
 test("A page that is named comes before the others", () => {

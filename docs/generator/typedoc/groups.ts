@@ -42,23 +42,13 @@ export const groups: readonly Group[] = [
     title: "Reference",
     folder: "reference",
     first: [
-      ...inFolder("hosts", ["raise-fence", "may-lead", "with-leader", "jobs", "spread", "processes"]),
-      ...inFolder("stores", ["postgres", "postgres-js", "mysql", "orms"]),
-      ...inFolder("testing", ["options", "claims", "faults", "table", "fakes", "common-mistakes"]),
-      ...inFolder("checker", [
-        "worked-example",
-        "protocols",
-        "claims",
-        "verdicts",
-        "all-terms",
-        "matrix",
-        "unfinished",
-        "large-models",
-      ]),
+      ...inFolder("hosts", ["raise-fence", "jobs", "spread", "processes"]),
+      ...inFolder("stores", ["postgres", "postgres-js", "mysql"]),
+      ...inFolder("testing", ["fakes", "common-mistakes"]),
+      ...inFolder("checker", ["worked-example", "protocols", "claims", "unfinished", "large-models"]),
       "commands/README",
       "errors",
       "semantics",
-      "correctness",
       "costs",
       "connectivity",
       "sizes",
@@ -67,11 +57,13 @@ export const groups: readonly Group[] = [
 ];
 
 /**
- * The place of a page: its group, and its place in the order there. Pages outside these folders end the reference.
+ * The place of a page: its group, and its place in the order there. The page on installing comes first of all, and
+ * other pages outside these folders end the reference.
  *
  * @param file - its path in `docs`
  */
 export function placeOf(file: string): readonly [group: number, place: number] {
+  if (file === "install.md") return [0, -1];
   const group = groups.findIndex(({ folder }) => file.startsWith(`${folder}/`));
   if (group < 0) return [groups.length - 1, Number.MAX_SAFE_INTEGER];
   const { folder, first } = groups[group]!;

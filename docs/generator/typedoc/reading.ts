@@ -13,16 +13,16 @@ const pagesOfEntries: Readonly<Record<string, readonly string[]>> = {
     "guides/share-partitions.md",
     "reference/stores/README.md",
   ],
-  "interregnum/hosts/browser": ["guides/tabs.md", "reference/hosts/room.md"],
-  "interregnum/hosts/memory": ["reference/hosts/memory.md"],
+  "interregnum/hosts/browser": ["guides/tabs.md", "reference/hosts/transports.md"],
+  "interregnum/hosts/memory": ["reference/hosts/unit-tests.md"],
   "interregnum/hosts/node": ["guides/without-a-database.md", "reference/hosts/processes.md"],
   "interregnum/hosts/portable": ["reference/hosts/transports.md"],
   "interregnum/hosts/runner": ["guides/import-a-reducer.md", "reference/hosts/own-host.md"],
-  "interregnum/model": ["guides/check-a-protocol.md", "reference/checker/verdicts.md"],
+  "interregnum/model": ["guides/check-a-protocol.md", "reference/checker/README.md"],
   "interregnum/model/threads": ["reference/checker/large-models.md"],
   "interregnum/define": ["reference/checker/protocols.md"],
   "interregnum/foreign": ["reference/checker/other-languages.md"],
-  "interregnum/proof": ["reference/checker/own-proof.md"],
+  "interregnum/proof": ["reference/checker/proofs.md"],
   "interregnum/testing": ["guides/test-your-lock.md", "reference/testing/README.md"],
 };
 
@@ -60,7 +60,7 @@ export function listReading(entry: string): readonly Reading[] {
     ["What it guarantees", `invariants/${name}.md`],
   ];
   if (entry.endsWith("/model"))
-    return [...common, ["How to check a model in a program", "reference/checker/verdicts.md"]];
+    return [...common, ["How to check a model in a program", "reference/checker/README.md"]];
   return [
     ...common,
     ["How to run a reducer", "guides/import-a-reducer.md"],

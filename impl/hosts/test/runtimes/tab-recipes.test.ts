@@ -52,7 +52,7 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
   });
 
   test("The lead follows the visible tab", async () => {
-    const { pages } = await openThree(readRecipe("reference/hosts/may-lead.md", "Only visible tabs"));
+    const { pages } = await openThree(readRecipe("reference/hosts/README.md", "Only visible tabs"));
     for (const front of [...pages, ...pages]) {
       await front.bringToFront();
       await eventually(async () => {
@@ -85,7 +85,7 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
       const socketUrl = "ws://127.0.0.1:${server.address().port}";
       const shown = [];
       const show = (text) => shown.push(text);
-      ${readRecipe("reference/hosts/with-leader.md", "Tabs that share one WebSocket")}
+      ${readRecipe("reference/hosts/README.md", "Tabs that share one WebSocket")}
       Object.assign(globalThis, { send, shown });`);
     const sent: string[] = [];
     const exchange = async (open: readonly Page[]): Promise<Page> => {

@@ -8,7 +8,7 @@ import { readBlocks, readRecipe } from "../recipe.ts";
 import { isPassedOver, openPostgresProject } from "./recipes/postgres-project.ts";
 
 const pages = [
-  ...["README", "processes", "other-algorithms", "spread"].map((page) => `reference/hosts/${page}.md`),
+  ...["processes", "spread"].map((page) => `reference/hosts/${page}.md`),
   "reference/stores/README.md",
   "production/guarantees.md",
   "production/troubleshooting.md",
@@ -21,10 +21,15 @@ test.skipIf(isPassedOver)("The short examples have the promised results, and no 
   const addresses = (await freePorts(3)).map((port, index) => [`web-${index}`, `127.0.0.1:${port}`]);
   const examples = [
     ...pages.flatMap((page) => readBlocks(page, "js")),
+    // The recipes for mayLead, withLeader and tabs have their own tests.
+    ...readBlocks("reference/hosts/README.md", "js").filter((code) => !/mayLead = |createTabElector/.test(code)),
+    ...["Other algorithms", "Your own protocol"].flatMap((part) =>
+      readBlocks("reference/hosts/own-host.md", "js", part),
+    ),
     // The examples of schedules have their own tests.
     ...readBlocks("reference/hosts/jobs.md", "js", "runOnce"),
   ];
-  expect(examples.length).toBeGreaterThan(20);
+  expect(examples.length).toBeGreaterThan(15);
   const importLine = /^import .*$/gm;
   const calls = examples.map((code) => `await run(async () => {\n${asserting(code.replace(importLine, ""))}});`);
   const imports = examples.flatMap((code) => code.match(importLine) ?? []);
