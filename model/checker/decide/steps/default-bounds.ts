@@ -2,6 +2,7 @@
 import { type Claim, isLiveness } from "../../../../spec/claim.ts";
 import type { Exploration } from "../../explore/result.ts";
 import { allowShortcut } from "../../reduction/epochs/allowed.ts";
+import { findForeign } from "../../semantics/foreign.ts";
 import type { Scenario } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { raiseBounds, raiseBoundsUntilFailover } from "../failover.ts";
@@ -58,7 +59,10 @@ function* searchWithoutBounds(inquiry: Inquiry, question: Question): Generator<P
   const { rung, claims } = question;
   const scenario = inquiry.reach(rung);
   if (allowShortcut("relative epochs", inquiry.model, scenario, claims) !== null) return;
-  const maxStates = (yield* seemsEndless(inquiry, question)) ? mostStatesToRefute / 10 : mostStatesToRefute;
+  const isEndless = yield* seemsEndless(inquiry, question);
+  // Such a program repeats the whole run for each step, so a search that goes ever deeper would take minutes.
+  if (isEndless && findForeign(inquiry.model.protocol)?.setsState === false) return;
+  const maxStates = isEndless ? mostStatesToRefute / 10 : mostStatesToRefute;
   const search = yield* inquiry.explore(question, { maxStates }, { scenario, work: inquiry.budget.workDespiteGrowth });
   if (search.exhaustive) inquiry.findings.add({ rung, search, scope: inquiry.scope });
   else inquiry.addRuns(search);
