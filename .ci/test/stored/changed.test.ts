@@ -78,8 +78,8 @@ test("A wrong step in such a log is still found, at its line", async () => {
 test.each(["late.trace.json", "lease-logs"])("The page plays %s to its end", async (name) => {
   const said: string[] = [];
   const context = { algorithms: registry, terminal: { directory, err: said.push.bind(said) } } as unknown as Context;
-  const { scripts } = await givenBy(join(released, name), context);
-  const given = JSON.parse(String(scripts.get("/trace.js")!.content()).replace(/^\w+ = |;$/g, ""));
+  const { files } = await givenBy(join(released, name), context);
+  const given = JSON.parse(String(files.get("/trace.js")!.content()).replace(/^\w+ = |;$/g, ""));
   expect(openGiven(given).problem).toBeNull();
   expect(said).toEqual([expect.stringContaining(note)]);
 });

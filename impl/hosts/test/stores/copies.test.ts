@@ -204,7 +204,7 @@ describe.skipIf(isPassedOver(redisKinds[0]!))("Redis", { concurrent: true }, () 
         await election.join(store, { onWarning() {} });
         await election.findLeader();
         const usage = await Promise.all(servers.map(({ port }) => askRedis(port, "client", "list")));
-        const owners = servers.filter((_, index) => /cmd=eval/.test(usage[index]));
+        const owners = servers.filter((_, index) => /cmd=eval/.test(usage[index]!));
         expect(owners).not.toEqual([]);
         for (const { port } of owners) await askRedis(port, "config", "set", "maxclients", "1");
         await hang(owners, 1_500);
