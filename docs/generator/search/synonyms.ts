@@ -17,6 +17,6 @@ export const synonyms: ReadonlyMap<string, readonly string[]> = new Map([
   ["visualization", ["exploring in a browser"]],
   ["odd number node", ["quorum"]],
   ["leader crashe", ["failover"]],
-  ["term", ["epoch"]],
+  ["term", ["epoch, term, ballot, view"]],
   ["jepsen", ["test your lock", "try faults on real processes"]],
 ]);
