@@ -149,6 +149,9 @@ export interface Participant<Signal> {
    * The signal of a call no longer aborts once the call has returned, so read a response inside it. `withLeader` waits
    * for the call even after `options.signal` has aborted.
    *
+   * After `void close()` inside a call, the process leaves only when all calls have ended. So do not end your database
+   * client there.
+   *
    * @returns the result of `call`. If `call` was not called, the promise is rejected with the reason of `signal`, or with
    * a HostError `closed`, `work-stuck` or `option`
    */

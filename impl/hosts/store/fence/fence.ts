@@ -51,7 +51,9 @@ export interface Fence<Client> {
    *
    * @remarks
    * In Galera and in Group Replication with several primaries, this call throws unless the fence has the option
-   * `allowLateWritesOnOtherNodes`. `transaction` is safe there.
+   * `allowLateWritesOnOtherNodes`. `transaction` is safe there. In Group Replication, a `savepoint` can hide that a
+   * node has aborted the transaction, and the commit then leaves its earlier writes only on the other nodes. Only
+   * `transaction` checks for that.
    *
    * To skip a part that fails, put a nested transaction inside `work`. For two fences, put one call inside the other.
    * With postgres.js, the transaction must come from `sql.begin` of the client that `raiseFence` got. Over a read-only

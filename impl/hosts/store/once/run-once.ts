@@ -67,7 +67,8 @@ const [reserveTicks, mostReserveMs] = [12, 600_000];
  * run. A call for an earlier slot than the last one does not run. If several slots wait, a later one can start
  * first, and the earlier ones are then `too-old`.
  *
- * Use it for a one-off job, such as a migration. For a cron job, use {@link runOnSchedule}.
+ * Use it for a one-off job, such as a migration. For a cron job, use {@link runOnSchedule}. If you switch, a slot that
+ * was missed before the first schedule started is reported, but not caught up.
  *
  * @returns when the work has ended and the store knows it, or when this call need not run it
  * @throws what `work` throws; the reason of `signal` if that aborts before the work starts; HostError `option`,

@@ -51,6 +51,9 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
  * wait for an attempt that is under way or has died. The reason `too-old` also stands for a slot that was missed, or
  * that came before the job was started.
  *
+ * With `retries` and `catchUp: "all"`, a scheduler that calls only once for each slot lets a failed slot delay later
+ * ones. Use {@link runOnSchedule} there.
+ *
  * @returns the result of its last run, or why the latest slot has not run here
  * @throws what `work` throws first, after all slots that are due; the reason of `signal` if that aborts before;
  * HostError `option`, `record`, `work-stuck`, `job` if a retry is not due yet, or `store` if the store has failed for

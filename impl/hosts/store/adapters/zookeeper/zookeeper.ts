@@ -50,6 +50,8 @@ const mostNameLength = 100_000;
  * round trips: ZooKeeper compares only a counter, which begins again in a new node, so the adapter first checks that
  * the node is still the same. A node that is deleted and created between the two can escape this.
  *
+ * A wake-up creates and deletes the child `released` of a record.
+ *
  * @throws HostError `option` or `address` if an option is wrong
  */
 export function zookeeper(given: ZooKeeperOptions): Store {
