@@ -15,7 +15,15 @@ export interface SafetyAnswer {
   readonly isProved: boolean;
   /** Whether it may be worse beyond the bounds. */
   readonly isWithinBounds: boolean;
-  /** Whether it is favourable, but outside the premises of safe writes, or of the claim that its word stands for. */
+  /**
+   * Whether it is favourable, but outside the premises of safe writes, or of the claim that its word stands for.
+   *
+   * @remarks
+   * *One* is in brackets outside the premises of *at most one leads*. *One* and *fenced* are also in brackets outside
+   * the premises of *one leader per epoch*, or else of *at most one leads*, or else of all safety claims, unless *at
+   * most one leads* is promised for any amount of the fault. A built-in algorithm also gets brackets if more of the
+   * same fault is known to give *two*. A proved answer has none. See `model/catalogue/promised.ts`.
+   */
   readonly isInBrackets: boolean;
   /** The claim whose counterexample shows why it is not better; `null` if there is none. */
   readonly because: string | null;

@@ -1,6 +1,11 @@
 /**
  * Symmetry reduction: one stored state represents all states that differ only by the names of
  * processes.
+ *
+ * @remarks
+ * If the protocol commutes with renaming, a renamed run is a run, and a claim that ignores names gives the same answer
+ * on both. So one state decides its whole orbit. The conditions and their tests are listed below, and `orbits.ts` shows
+ * that the representative is exact and that traces stay shortest.
  */
 import type { Claim } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";

@@ -166,6 +166,7 @@ function linesOf({ entries, claim, points }: Table): ReturnType<typeof listLines
   return listLines(points, claim === null ? answerLeaders(entries) : claimAnswers);
 }
 
+/** Each breaking point also gets its printed answer as `text`, and the `commands` that show its runs. */
 function toJson(table: Table): unknown {
   const { entries, claim, points } = table;
   const entry = entries[0]!;
