@@ -206,6 +206,19 @@ test("Requests wait for the first copy, but only for a second, and not for later
   expect(await measureConnect()).toBe(300);
 });
 
+test.each([
+  ["answers", 1_100, null],
+  ["is busy", 3_000, "first"],
+])("If the first copy is slow and the user's client %s, requests wait %i ms", async (state, waitMs, client) => {
+  const bench = new Bench();
+  bench.delaysMs.set("first", 1_000).set("user", state === "answers" ? 100 : 60_000);
+  bench.login = () => later(2_000).then(() => "first");
+  const begunMs = Date.now();
+  const connecting = bench.spare.connect(bench.send).then(() => [Date.now() - begunMs, bench.spare.client]);
+  await vi.advanceTimersByTimeAsync(9_000);
+  expect(await connecting).toEqual([waitMs, client]);
+});
+
 test("A login that is ended by close gives no warning, and leaves no timer", async () => {
   const { spare, send } = new Bench();
   const connecting = spare.reconnect(send);

@@ -36,7 +36,7 @@ export type Probe<Client> = (client: Client) => Promise<unknown>;
 const pauseMs = 2_000;
 /** After this many milliseconds, a copy counts as one that cannot connect. Its login goes on. */
 const patienceMs = 5_000;
-/** How long requests wait for the first copy, in milliseconds. */
+/** After this many milliseconds without a first copy, requests go to the user's client if that answers. */
 const firstCopyMs = 1_000;
 /** How long a probe may take, in milliseconds. A later answer may only mean that an outage has ended for all clients. */
 const probeMs = 1_000;
@@ -102,7 +102,7 @@ export class SpareClient<Client> {
     if (this.client !== null) return;
     this.#probe ??= probe ?? null;
     const opening = this.open().catch(() => {});
-    this.#starting ??= atMost(firstCopyMs, opening);
+    this.#starting ??= atMost(patienceMs, this.#awaitFirstClient(opening));
     await this.#starting;
   }
 
@@ -160,6 +160,21 @@ export class SpareClient<Client> {
     this.#failure = null;
     this.#probe = null;
     this.#starting = null;
+  }
+
+  /** Settles with the first attempt, or sooner if the user's client answers. A request cannot leave a busy client. */
+  #awaitFirstClient(opening: Promise<void>): Promise<void> {
+    return new Promise((resolve) => {
+      const finish = (): void => {
+        clearTimeout(timeout);
+        resolve();
+      };
+      const timeout = setTimeout(() => {
+        if (this.#probe === null) finish();
+        else this.#probe(this.#original.client).then(finish, finish);
+      }, firstCopyMs);
+      void opening.then(finish);
+    });
   }
 
   async #replace(): Promise<void> {

@@ -171,8 +171,12 @@ function describeError(client: object, failure: unknown): Error {
 function makeLossFinder(client: object, link: Link, durability: Durability): NonNullable<Store["findDataLoss"]> {
   return async (key, signal) => {
     // A job that gives up must not end the connection, which elections share. So the link does not get its signal.
-    const asking = link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal);
-    const info = await untilAborted(asking, signal).catch((error) => Promise.reject(describeError(client, error)));
+    const askInfo = async (): Promise<unknown> => {
+      await link.connect?.((connection) => probe(connection, key));
+      signal.throwIfAborted();
+      return link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal);
+    };
+    const info = await untilAborted(askInfo(), signal).catch((error) => Promise.reject(describeError(client, error)));
     return durability.findLoss(key, info);
   };
 }
