@@ -228,10 +228,12 @@ export async function started(
       process.kill(parent, "SIGSTOP");
       // PostgreSQL has a process for each connection.
       const children = spawnSync("pgrep", ["-P", `${parent}`], { encoding: "utf8" }).stdout.match(/\d+/g) ?? [];
-      for (const pid of children) process.kill(Number(pid), "SIGSTOP");
+      // A child may end meanwhile, which `kill` only reports.
+      if (children.length > 0) spawnSync("kill", ["-STOP", ...children]);
       return {
         resume() {
-          for (const pid of [...children, parent]) process.kill(Number(pid), "SIGCONT");
+          if (children.length > 0) spawnSync("kill", ["-CONT", ...children]);
+          process.kill(parent, "SIGCONT");
         },
       };
     },
