@@ -13,7 +13,14 @@ describe("the programs in the pages that share the example protocol", () => {
     { ...resigning!, where: "resigning" },
   ];
   const further = "docs/test/checker-programs.txt";
-  const programs = [...imported, ...readPrograms("claims"), ...readPrograms("README"), ...snippetsOfPage(further)];
+  const defined = readPrograms("protocols").filter(({ code }) => code.includes("defineAlgorithm("));
+  const programs = [
+    ...imported,
+    ...defined,
+    ...readPrograms("claims"),
+    ...readPrograms("README"),
+    ...snippetsOfPage(further),
+  ];
   testSnippets(programs, "checker", (where) => (where.startsWith(further) ? ["long", "gate"] : []));
 });
 
