@@ -382,7 +382,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
       .getByRole("link", { name: /^two/ })
       .first()
       .click();
-    await says(page, "Two lead at once");
+    await says(page, "It has happened: this violates “epochs tell leaders apart”");
   });
 
   test("The museum finds its own example, and says if an address is wrong", async () => {

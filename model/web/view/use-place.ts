@@ -5,6 +5,15 @@
 import { useEffect } from "preact/hooks";
 
 const controls = "a[href], button, select, input, summary";
+const choices = ".next .choice";
+
+/** A focused control, and what is known of it once it is gone. */
+interface Focus {
+  readonly control: Element;
+  readonly name: string;
+  readonly card: HTMLElement | null;
+  readonly isChoice: boolean;
+}
 
 /** What a control is called, which stays the same when it is made again. */
 function nameControl(control: Element): string {
@@ -21,20 +30,24 @@ function isUsable(control: Element): boolean {
  */
 export function useKeptFocus(): void {
   useEffect(() => {
-    let last: { readonly control: Element; readonly name: string; readonly card: HTMLElement | null } | null = null;
+    let last: Focus | null = null;
     const remember = ({ target }: FocusEvent): void => {
       const control = target as Element;
-      last = { control, name: nameControl(control), card: control.closest("section") };
+      last = {
+        control,
+        name: nameControl(control),
+        card: control.closest("section"),
+        isChoice: control.matches(choices),
+      };
     };
     const restore = (): void => {
       if (last === null || isUsable(last.control)) return;
-      const { control, name, card } = last;
+      const { control, name, card, isChoice } = last;
       if (![document.body, control].includes(document.activeElement ?? document.body)) return;
       const twin = [...document.querySelectorAll<HTMLElement>(controls)].find(
         (one) => isUsable(one) && nameControl(one) === name,
       );
-      const heir =
-        twin ?? (control.matches(".next .choice") ? document.querySelector<HTMLElement>(".next .choice") : null);
+      const heir = twin ?? (isChoice ? document.querySelector<HTMLElement>(choices) : null);
       const next = heir ?? (card?.isConnected === true ? card : document.querySelector<HTMLElement>("h1"));
       if (next === null) return;
       if (next !== heir) next.tabIndex = -1;
