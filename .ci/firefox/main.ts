@@ -76,8 +76,10 @@ for (const viewport of [wide, phone]) {
       const elements = await page.$$(".election iframe");
       assert.equal(elements.length, 3);
       for (const element of elements) {
+        const address = await element.evaluate(({ src }) => src);
         await element.scrollIntoView();
-        const frame = await element.contentFrame();
+        // The frame is blank until it comes into view.
+        const frame = await page.waitForFrame((one) => one.url() === address);
         await press(frame, "Let it run");
         await frame.waitForSelector('button.danger[aria-disabled="false"]');
         await press(frame, "Stop the leader");
