@@ -70,6 +70,7 @@ test("An explorer link that leaves out a switch opens with that switch off", () 
 });
 
 test("An explorer link opens with its loop, and its claim about infinite runs", () => {
-  const { run: played, claim, problem } = open("lelann/leader-crash/3/0!c1.x2-1~2@1?one-leads-for-good");
-  expect([problem, claim, played.loopFrom, played.at]).toEqual([null, "one leads for good", 2, 1]);
+  const link = "lelann/leader-crash/3/0!c3.x1-3.d2-1.x1-3.d3-2.d2-1.x1-3~7@1?one-leads-for-good";
+  const { run: played, claim, problem } = open(link);
+  expect([problem, claim, played.loopFrom, played.at]).toEqual([null, "one leads for good", 7, 1]);
 });

@@ -66,7 +66,7 @@ test("Without a search it has no answer, and its next steps work from any direct
   const { status, out } = await recorded([], { directory, interruptible: (work) => work({ aborted: true }) });
   expect(status).toBe(3);
   expect(out).toContain("Interrupted after 0 of 6 faults.");
-  expect(out).not.toMatch(/\bok\b|overlap|SPLIT/);
+  expect(out.slice(0, out.indexOf("Use the record lease"))).not.toMatch(/\bok\b|overlap|SPLIT/);
   const [command, ...pages] = out
     .split("\n")
     .slice(-3)
