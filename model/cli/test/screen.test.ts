@@ -21,8 +21,10 @@ const show = (args: readonly string[], width = 80): ReturnType<typeof recorded> 
   recorded(args, { algorithms: registry, isTerminal: true, width, directory });
 const display = (text: string): string => fitToStream(text, { isTTY: true, columns: 80 });
 const findWide = (text: string): readonly string[] => text.split("\n").filter((line) => columns(line) > 80);
+/** A time has fewer decimals from one second on. */
+const hideTimes = (text: string): string => text.replaceAll(/\d+\.\d+(?=\s+s\b)/g, "0");
 /** Digits are left out, since times differ between runs. */
-const listWords = (text: string): ReadonlySet<string> => new Set(text.replaceAll(/\d/g, "0").split(/\s+/));
+const listWords = (text: string): ReadonlySet<string> => new Set(hideTimes(text).replaceAll(/\d/g, "0").split(/\s+/));
 
 const stored = join(import.meta.dirname, "../../../.ci/test/stored/released");
 const calls = [
