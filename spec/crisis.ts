@@ -211,8 +211,8 @@ export const lateMessages: Crisis = {
 };
 
 /** The faults after which every election should have a leader again. They are the default premise of `oneLeadsForGood`. */
-export const passingFaults: Crisis = {
-  name: "faults that pass",
+export const transientFaults: Crisis = {
+  name: "transient faults",
   words:
     "crashes, restarts, lost, duplicated or reordered messages, pauses, and partitions that heal, while a majority runs",
   hazards: ["crash", "restart", "loss", "duplication", "reordering", "partition", "pause"],

@@ -70,12 +70,12 @@ export {
   lostWrite,
   missingLink,
   partition,
-  passingFaults,
   pausedProcess,
   reorderedMessages,
   slowNetwork,
   storeCrash,
   tornStep,
+  transientFaults,
 } from "./crisis.ts";
 export {
   broadcast,

@@ -32,7 +32,7 @@ test("two more invariants prove it", () => expectOutput(whole, 0, outputs[1]!));
 
 test("a vote that is not on the disk leaves the proof", () => {
   const forgetful = patched(whole, [["durable: ({ vote }) => vote", "durable: () => null"]], "the guide");
-  expectOutput(forgetful, 1, "✗ The reducer leaves the proof\ncrashes, and keeps its disk");
+  expectOutput(forgetful, 1, "✗ The reducer does not refine the proof\ncrashes, and keeps its disk");
 });
 
 test("a link that leaves out the leaders fails", () => {
@@ -99,7 +99,7 @@ test("a link without `ids` may subtract 1 from an id, and is told what that leav
 
 test("a disk that keeps 32 bits of an id leaves the proof, and the ids are shown", () => {
   const cut = patched(whole, [["durable: ({ vote }) => vote", "durable: ({ vote }) => vote && vote | 0"]], "the guide");
-  expectOutput(cut, 1, "✗ The reducer leaves the proof\n(facts number them from 1, in this order)");
+  expectOutput(cut, 1, "✗ The reducer does not refine the proof\n(facts number them from 1, in this order)");
 });
 
 test("another value of `ids` is refused", () => {

@@ -15,7 +15,7 @@
  * `summary.ts` makes one decision of the answers, so that `judge` gives the status, as it does for a single scenario.
  *
  * **Example.** An election with terms claims "one leader per epoch". The search for one term says yes without faults, and
- * that spares twelve other questions. Its implied recovery takes eight: no fault, and seven faults that pass.
+ * that spares twelve other questions. Its implied recovery takes eight: no fault, and seven transient faults.
  */
 import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import { calm } from "../../spec/crisis.ts";

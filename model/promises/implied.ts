@@ -11,9 +11,9 @@ import {
   leaderCrash,
   lostMessage,
   partition,
-  passingFaults,
   pausedProcess,
   reorderedMessages,
+  transientFaults,
 } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { withClaims } from "../catalogue/leaders.ts";
@@ -30,7 +30,7 @@ export function listImplied(model: Model, recoversUnder?: readonly Crisis[]): re
   return withClaims(model, implied).slice(model.claims.length);
 }
 
-/** The faults that pass, and from which a built-in algorithm does not recover. A test compares this with its page. */
+/** The transient faults from which a built-in algorithm does not recover. A test compares this with its page. */
 const fatalFaults: Readonly<Record<string, readonly Crisis[]>> = {
   lelann: [leaderCrash, crashAndReturn, lostMessage, reorderedMessages, partition],
   "chang-roberts": [leaderCrash, crashAndReturn, lostMessage, partition],
@@ -47,6 +47,6 @@ const fatalFaults: Readonly<Record<string, readonly Crisis[]>> = {
  */
 export function listRecordedPremises(algorithms: readonly string[]): readonly Crisis[] {
   return crises
-    .filter(({ hazards }) => covers(passingFaults, { hazards, times: 1 }))
+    .filter(({ hazards }) => covers(transientFaults, { hazards, times: 1 }))
     .filter((crisis) => algorithms.every((algorithm) => !fatalFaults[algorithm]?.includes(crisis)));
 }

@@ -47,7 +47,7 @@ describe.each(Object.keys(registry))("For %s with the implied claims", (algorith
 });
 
 describe("The questions", () => {
-  test("of the default recovery are the faults that pass", () => {
+  test("of the default recovery are the transient faults", () => {
     expect(listFaults(oneLeadsForGood())).toEqual([
       "calm",
       "leader crash",

@@ -2,7 +2,7 @@
 
 import { alwaysEventually, eventuallyAlways, type LivenessClaim, recoverable } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
-import { type Crisis, calm, leaderCrash, passingFaults } from "../crisis.ts";
+import { type Crisis, calm, leaderCrash, transientFaults } from "../crisis.ts";
 import { titled } from "../titles.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type World } from "../world.ts";
@@ -23,10 +23,10 @@ export const usualPremises: readonly Crisis[] = [calm, leaderCrash];
  * `interregnum check` demands this claim of every election that lacks it. Give it other premises to promise less, or `[]`
  * to promise nothing.
  *
- * @param under - the crises under which it is claimed; by default {@link passingFaults}
+ * @param under - the crises under which it is claimed; by default {@link transientFaults}
  */
 export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
-  under: readonly Crisis[] = [passingFaults],
+  under: readonly Crisis[] = [transientFaults],
 ): LivenessClaim<V> {
   return eventuallyAlways<V>("one leads for good", oneLeads, {
     ...titled("one leads for good", "eventually one leader stays"),

@@ -59,7 +59,7 @@ type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decis
  * - `undecided`: a claim has no verdict
  * - `chosen bounds`: a claim holds only within bounds that the checker has chosen
  * - `no room`: a bound on messages cuts the faults short
- * - `no failover`: the bounds leave no room for a second election
+ * - `no failover`: the bounds are too low for a second election
  * - `requests`: a claim holds without requests, and the runs with requests were not decided
  * - `not tested`: a claim that must be tested was not
  * - `nothing tested`: no claim that counts was tested

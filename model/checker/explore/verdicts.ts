@@ -158,7 +158,7 @@ function describeUselessBounds<V extends Vocabulary>({ model, space }: Job<V>): 
       least = Math.min(least, measuresOf(locals.value(local)).get(field) ?? least);
     if (least <= most) return [];
     return Number.isFinite(least)
-      ? [`The bound ${shown(name)} leaves no room: the least value of that field is ${least}. Raise the bound.`]
+      ? [`The bound ${shown(name)} is too low: the least value of that field is ${least}. Raise the bound.`]
       : [`The bound ${shown(name)} limits nothing: no state that was explored has a number there.`];
   });
 }

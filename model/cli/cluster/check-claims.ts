@@ -102,7 +102,7 @@ export function judged(
         return { ...about, isKept: null, why: `it needs ${needs.words}` };
       }
       if (claim.history !== undefined && !isWhole && !forbidsSharedEpochs(claim)) {
-        return { ...about, isKept: null, why: "it needs the history since the first epoch, and the logs begin later" };
+        return { ...about, isKept: null, why: historyIsMissing };
       }
       try {
         const found = new Court(model, configuration, merged, claim).hear();
@@ -205,6 +205,9 @@ function beginsWithNothing({ items }: Merged): boolean {
   const isRaised = items.some(({ journal }) => journal.boot.isRaised === true);
   return !isRaised && [...firsts.values()].every(({ journal }) => journal.boot.durable === undefined);
 }
+
+const historyIsMissing =
+  "it needs the history since the first epoch, and the logs begin later. To test it, log a cluster that starts with firstEpoch: 0 and empty data directories";
 
 /** Thrown if a claim reads an inbox. An error of this class is not blamed on the claim. */
 const looksAtMessages = new ProtocolError("claim-inbox", "a claim looks at messages in flight");

@@ -4,7 +4,7 @@ import type { Command } from "../options/command.ts";
 export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
   description: [
     "Checks all that a protocol promises: each claim under the faults of its premises. It shows a run that breaks a promise, or says what the pass covers. Ctrl-C shows what was found so far.",
-    "Every election in a file also promises that epochs tell its leaders apart if nothing fails, and that one leader stays after faults that pass. To promise less, give it these claims with other premises.",
+    "Every election in a file also promises that epochs tell its leaders apart if nothing fails, and that one leader stays after transient faults. To promise less, give it these claims with other premises.",
     "With --crisis, a fault option, --recovers or an option that names a search, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none.",
     "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
     "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. The scenario of its page is searched, too. Bounds that you give stay as they are.",

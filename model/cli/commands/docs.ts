@@ -107,7 +107,9 @@ function summarize({ claims, examples, explored }: Subject, remedy: string): rea
   const bare = refutable.filter(({ reason }) => reason === undefined);
   return [
     ...(violated.length === 0 ? [] : [`Violated within the premises: ${name(violated)}.`]),
-    ...(looping.length === 0 ? [] : [`May loop under some faults: ${name(looping)}. The page shows a long run.`]),
+    ...(looping.length === 0
+      ? []
+      : [`A livelock is suspected under some faults: ${name(looping)}. The page shows the run.`]),
     ...(open.length === 0 ? [] : [`Undecided under some faults: ${name(open)}. ${remedy}`]),
     ...(bare.length === 0 ? [] : [`To say why a claim holds, give it a “reason”. There is none for ${name(bare)}.`]),
   ];

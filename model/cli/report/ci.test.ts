@@ -37,7 +37,7 @@ test("a claim that holds only within bounds of the checker's choice is skipped",
 test("a claim is skipped if it holds, but its bound leaves no room for the faults", () => {
   const verdict = { ...result.verdicts[0]!, verdict: "holds within bounds" } as const;
   const narrow = { ...result, verdicts: [verdict], boundWithoutRoom: { inflight: 4, needed: 13 } };
-  expect(junitOf(narrow, advice, 1)).toContain('<skipped message="undecided: a bound cuts the faults short"');
+  expect(junitOf(narrow, advice, 1)).toContain('<skipped message="undecided: a bound is too low for the faults"');
 });
 
 test("JUnit says that --recovers has left out the protocol's own claims", () => {

@@ -16,9 +16,9 @@ const patience = 2_000;
 export function growthInWords(growth: Growth): string {
   const { field, of, bound } = growth;
   const name = field === null ? "inflight" : of === undefined ? (bound ?? nameBound(field)) : "depth";
-  const room =
+  const purpose =
     field === null ? "to replace a leader, and for the messages that faults hold back" : "to replace a leader";
-  const advice = `To limit it, use --bound ${quoted(`${name}=N`)}. N must leave room ${room}.`;
+  const advice = `To limit it, use --bound ${quoted(`${name}=N`)}. N must be high enough ${purpose}.`;
   return `${describeGrowth(growth)} ${advice}`;
 }
 

@@ -42,7 +42,7 @@ export function describeNarrowBounds(decision: Decision): string | undefined {
 export function describeMissingRoom({ boundWithoutRoom }: Decision): string | undefined {
   if (boundWithoutRoom === undefined) return undefined;
   const { inflight, needed } = boundWithoutRoom;
-  return `${describeBounds({ inflight })} cuts the faults short, since they need room for ${needed} messages`;
+  return `${describeBounds({ inflight })} is too low: the faults need ${needed} messages in flight`;
 }
 
 export function countRequests(most: number): string {

@@ -67,7 +67,7 @@ function describeGenerated({ clusters, steps, difference, hasOnlyPlainIds }: Com
     const { configuration, states, initialStates } = difference;
     const cluster = `a generated cluster of ${counted(configuration.processes.length, "process", "processes")}`;
     return [
-      `✗ The reducer leaves the proof in ${cluster}: ${difference.reason}.`,
+      `✗ The reducer does not refine the proof in ${cluster}: ${difference.reason}.`,
       ...describeIds(difference),
       ...(initialStates === undefined ? [] : [` from initialStates: ${JSON.stringify(initialStates)}`]),
       ` event: ${describeEvent(difference)}`,
@@ -123,7 +123,7 @@ function describeExplored(conditions: Conditions, { states, transitions, differe
     ];
   }
   return [
-    `✗ ${where}: the reducer leaves the proof: ${difference.reason}.`,
+    `✗ ${where}: the reducer does not refine the proof: ${difference.reason}.`,
     ` event: ${JSON.stringify(difference.action ?? "at the beginning")}`,
     ...listChanges(difference),
   ];

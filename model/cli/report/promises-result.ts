@@ -1,7 +1,7 @@
 /** The end of a plain `check`: its status with the cause, what a pass covers, and the next step. */
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
-import { calm, passingFaults } from "../../../spec/crisis.ts";
+import { calm, transientFaults } from "../../../spec/crisis.ts";
 import { isAboutRuns, isAskedWithRequests, isUntested } from "../../checker/decide/index.ts";
 import type { ClaimResult, Reason, Scenario } from "../../checker/index.ts";
 import { hazards, nameHazards } from "../../checker/semantics/scenario.ts";
@@ -101,12 +101,12 @@ function suggestPremises(
   { implied }: AboutPromises,
 ): readonly string[] {
   const isImplied = implied.includes(claim);
-  const isDefault = claim === oneLeadsForGood().name && under.some(({ name }) => name === passingFaults.name);
+  const isDefault = claim === oneLeadsForGood().name && under.some(({ name }) => name === transientFaults.name);
   if (!isImplied && !isDefault) return [];
   return [
     isImplied
       ? "Every election promises that, unless its model says otherwise. If yours promises less, add this to its claims:"
-      : `That claim is promised under ${passingFaults.words}. If you promise less, give it premises:`,
+      : `That claim is promised under ${transientFaults.words}. If you promise less, give it premises:`,
     `  ${writeMilderClaim(claim, trace!, evidence.scenario)},`,
   ];
 }
@@ -195,7 +195,7 @@ function explainReason(
         ),
       );
       const sizes = looping.flatMap(({ longWalk }) => suggestSize(longWalk!.scenario, told));
-      return ["The long run above is no verdict, but it rules out a pass.", ...new Set(sizes), ...lines];
+      return ["The livelock above is only suspected, but it rules out a pass.", ...new Set(sizes), ...lines];
     }
     case "undecided":
       if (

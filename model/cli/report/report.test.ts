@@ -452,7 +452,7 @@ test.each<[Partial<Exploration>, string]>([
 test("a bound that has no room for the faults is no pass", () => {
   const verdicts = [verdict({ verdict: "holds within bounds" })];
   expect(conclude({ verdicts, boundWithoutRoom: { inflight: 4, needed: 13 } })).toMatch(
-    /^Undecided .* inflight ≤ 4 cuts the faults short, since they need room for 13 messages\. Raise that --bound/,
+    /^Undecided .* inflight ≤ 4 is too low: the faults need 13 messages in flight\. Raise that --bound/,
   );
 });
 

@@ -104,12 +104,7 @@ function countLines(result: Decision, { seconds }: Told, { width, paint }: Page)
     ...(strategy === null ? [] : [["strategy", strategy] as const]),
     ["explored", what],
     ...(result.symmetry
-      ? [
-          [
-            "counted",
-            result.rounds ? oneVictim : "once: states that differ only by the names of processes (an orbit)",
-          ] as const,
-        ]
+      ? [["counted", result.rounds ? oneVictim : "once: states that differ only by the names of processes"] as const]
       : []),
     ...(result.relativeEpochs
       ? [

@@ -101,7 +101,7 @@ function explainReason(reason: Reason, result: Decision, { missingFault }: Advic
         ? ["What holds is only provisional."]
         : [];
     case "may loop":
-      return ["A long run is no verdict, but it rules out a pass. To check only other claims, name them with --claim."];
+      return ["A suspected livelock rules out a pass. To check only other claims, name them with --claim."];
     case "no room":
       return [`The bound ${describeMissingRoom(result)}. Raise that --bound, or leave it out.`];
     case "no failover":

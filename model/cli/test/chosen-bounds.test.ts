@@ -33,6 +33,6 @@ test("`check` advises no number for a bound that it has not tested", async () =>
   // A single process is never replaced.
   const { out, err } = await recorded(["check", "./ballots.ts", "--nodes", "1", ...few]);
   const text = `${err} ${out}`.replace(/\s+/g, " ");
-  expect(text).toContain("use --bound state.seen.ballot=N. N must leave room to replace a leader.");
+  expect(text).toContain("use --bound state.seen.ballot=N. N must be high enough to replace a leader.");
   expect(text).not.toMatch(/--bound \S+=\d/);
 });

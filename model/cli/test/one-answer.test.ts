@@ -229,7 +229,7 @@ describe("A process that returns from a partition with a higher term, and is ign
     expect([cut, highest!.leader, others.some(({ leader }) => leader === null)]).toEqual([null, null, false]);
     expect((await readCells(ask("lead")))[2]!.answer).toBe("may loop");
     expect(await readPage(ask("lead"))).toMatch(
-      /Undecided under partition\. Suspected livelock under partition\..*\*\*Where it may loop\.\*\*.*\| partition \| may loop \|/s,
+      /Undecided under partition\. Suspected livelock under partition\..*\*\*A suspected livelock\.\*\*.*\| partition \| may loop \|/s,
     );
   });
 

@@ -160,7 +160,7 @@ describe("a leader that never stays after a request", { tags: "long" }, () => {
     const { status, out } = await run("matrix", save("restless", source), ...calm, "--trace");
     expect(status).toBe(3);
     expect(out).toMatch(/calm one ≤ may loop may loop/);
-    expect(out).toContain("It may loop even without faults, in a run with a request");
+    expect(out).toContain("A livelock is suspected even without faults, in a run with a request");
     expect(out).toContain("For a verdict, declare “epochs”");
     expect(out).not.toContain("Passed");
   });

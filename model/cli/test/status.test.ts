@@ -28,7 +28,7 @@ const alone = "atMostOneLeads(everythingBut())";
 
 describe("The status", { tags: ["long", "gate"] }, () => {
   test.each(["check", "check --smoke", "matrix --safe"])(
-    "of %s is 3 if a bound cuts the faults short",
+    "of %s is 3 if a bound is too low for the faults",
     async (command) => {
       // Process 1 hands the lead to process 2, and then sends it a message at every tick. It counts these without end.
       const beats = `step: ({ self }, state, { type }) => {
@@ -39,15 +39,15 @@ describe("The status", { tags: ["long", "gate"] }, () => {
       const asked = `${command} ${save(write(alone, beats) + untracked)} --crisis late-messages --late-ticks 4`;
       expect(await run(`${asked} --bound state.term=9 --bound inflight=3`)).toEqual({
         status: 3,
-        text: expect.stringMatching(/Undecided \(exit status 3\).* cuts the faults short.* --bound/),
+        text: expect.stringMatching(/Undecided \(exit status 3\).* is too low: the faults need.* --bound/),
       });
     },
   );
 
-  test("is 3 if the bounds leave no room for a second election", () => {
+  test("is 3 if the bounds are too low for a second election", () => {
     const options = { faults: { crashes: 1, requests: 0 }, claims: ["one leader per epoch"] };
     expect(() => checkAllStates(raftModel, { ...options, bounds: { term: 1 } })).toThrow(
-      /no room for a second election/,
+      /too low for a second election/,
     );
     expect(checkAllStates(raftModel, { ...options, bounds: { term: 2 } }).stopped).toBeNull();
   });

@@ -100,7 +100,7 @@ export function writeOutlooks({ outlooks = [] }: Explained, show: ShowRun): read
   const faults = listed(loops.map((one) => `*${one.fault}*`));
   return [
     ...lines,
-    `**Where it may loop.** A long run seems to violate it under ${faults}. This one is under *${fault}*. ${describeLongRun(run)}`,
+    `**A suspected livelock.** A long run seems to violate it under ${faults}. This one is under *${fault}*. ${describeLongRun(run)}`,
     ...(run.trace.steps.length > mostSteps
       ? ["It is too long to draw. `interregnum matrix` with `--trace` prints it."]
       : show(run.trace, `A long run: ${fault}`, [])),

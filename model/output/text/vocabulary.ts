@@ -11,8 +11,7 @@ export const vocabulary = {
   recovers: "after the last fault one leader stays; if the algorithm has epochs, your data accepts that leader's epoch",
   "can recover":
     "a way to one leader exists from every state within the bounds, but it is not shown that every run takes it",
-  "may loop":
-    "a long run never kept one leader, or never met your claim, but it is not shown that it can go on forever",
+  "may loop": "a suspected livelock: a long run never kept one leader, or never met your claim, but it may end later",
   loops: "elections can go on forever without a lasting leader",
   stuck: "it can reach a state after which there is never exactly one leader again",
   refused: "a leader can stay whose epoch is below that of an earlier one, so your data refuses it permanently",
@@ -22,7 +21,7 @@ export const vocabulary = {
   "✓": "holds",
   "✗": "violated",
   "≤": "within bounds, such as on epochs or messages in flight; beyond them it may be worse",
-  "( )": "outside the premises, so not promised: a good result is luck, and more faults may break it",
+  "( )": "outside the fault model, so not promised: more of such faults may break a good result",
 } as const;
 
 /** The same in a few words, below a table that must fit a screen. Words that explain themselves are left out. */
@@ -32,7 +31,7 @@ export const glosses: Readonly<Partial<Record<string, string>>> = {
   two: "epochs do not protect your data from two leaders",
   recovers: "one leader stays after the fault",
   "can recover": "a way to one leader was found from each state",
-  "may loop": "a long run never kept one leader, or never met your claim",
+  "may loop": "a suspected livelock, or a long run that never met your claim",
   loops: "a run can lack a lasting leader forever",
   stuck: "no way back to one leader",
   refused: "a leader with an old epoch can stay",

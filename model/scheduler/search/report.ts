@@ -136,7 +136,7 @@ function describeLeftOut(
       "Not tried, since faults does not name them",
       notTried.filter((fault) => !isAsked(fault)),
     ),
-    ...list(search.isCutShort ? "Not tried until then" : "Not tried, since no run gave an occasion", [
+    ...list(search.isCutShort ? "Not tried until then" : "Not tried, since they were possible in no run", [
       ...notTried.filter(isAsked),
       ...(search.tried.has("stop") ? [] : ["stop"]),
     ]),
@@ -175,7 +175,7 @@ function describeRows(rows: readonly Row[], scope: string): readonly string[] {
       .sort((a, b) => a - b)
       .join(", "),
   ]);
-  const all = [["fault", "leaders", "two led for", "one returns", "schedules", "failures"], ...cells];
+  const all = [["fault", "leaders", "two led for", "leader returns", "schedules", "failures"], ...cells];
   const widths = all[0]!.map((_, i) => Math.max(...all.map((row) => row[i]!.length)));
   const failures = ids.flatMap((id, i) => {
     const { claim, why, schedule } = rows

@@ -55,7 +55,7 @@ describe("With a table", () => {
 test("A pass lists the faults that were not tried", async () => {
   const { text, notTried } = await checkElection({ ...createLease(), faults: ["crash", "lost message"], walks: 0 });
   expect(text).toMatch(/since faults does not name them: late request, .*clock ahead/);
-  expect(text).toMatch(/since no run gave an occasion: lost message/);
+  expect(text).toMatch(/since they were possible in no run: lost message/);
   expect(notTried).not.toContain("crash");
 });
 

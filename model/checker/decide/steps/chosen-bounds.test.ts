@@ -131,7 +131,7 @@ describe("A bound on a field", () => {
   test("is reported if every state exceeds it", () => {
     const { protocol, claims } = createModel(2);
     const high: Model<Turns> = { protocol: { ...protocol, init: () => ({ vote: { term: 100 } }) }, claims };
-    expect(explore(high, { ...two, bounds: { [bound]: 3 } }).unused).toEqual([expect.stringContaining("no room")]);
+    expect(explore(high, { ...two, bounds: { [bound]: 3 } }).unused).toEqual([expect.stringContaining("is too low")]);
   });
 
   test("is refused with relative epochs if the field is an epoch", () => {

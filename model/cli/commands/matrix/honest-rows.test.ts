@@ -440,7 +440,7 @@ test("The table, a comparison and JUnit all warn of a bound that has no room for
   const comparison = await run(`${line} --junit room.xml`);
   expect(comparison.status).toBe(3);
   for (const text of [table.out, comparison.out, read("room.xml")])
-    expect(text.replaceAll("\n", " ")).toContain("Bounds under late messages: inflight ≤ 3 cuts the faults short");
+    expect(text.replaceAll("\n", " ")).toContain("Bounds under late messages: inflight ≤ 3 is too low");
 });
 
 test("An open claim changes the status only within its premises", async () => {

@@ -70,7 +70,7 @@ function describeCalmLoop(all: readonly CellResult[]): readonly string[] {
   const { trace } = findLongRunIn(found.recovery)!;
   const cause = trace.steps.some(({ action }) => action.type === "request") ? ", in a run with a request" : "";
   const remedy = found.entry.model.epochs === undefined ? " For a verdict, declare “epochs” in your model." : "";
-  return [`It may loop even without faults${cause}: --crisis calm --trace shows that livelock.${remedy}`];
+  return [`A livelock is suspected even without faults${cause}: --crisis calm --trace shows that livelock.${remedy}`];
 }
 
 /** A search with a low limit sees no leader either, so a long run must confirm it. */

@@ -48,7 +48,7 @@ test.each([
   ],
   [/^Undecided .* No claim is both promised and tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
-    /^Undecided .* unfinished\. To search one row much further, run check .* Still open: a promise and the number of leaders under partition\.$/,
+    /^Undecided .* unfinished\. To search one row much further, run check .* Not decided: a promise and the number of leaders under partition\.$/,
     write(alone) + untracked,
     "--crisis calm --crisis partition --safe --max-states 2",
   ],

@@ -160,7 +160,7 @@ function explainReason(reason: Reason, rows: readonly CellResult[], place: strin
     case "interrupted":
       return `A search ran out of time ${place}. To allow more, raise --max-states.`;
     case "may loop":
-      return `A promise may loop ${place}. To accept that, record the table with --expect FILE --update.`;
+      return `A livelock is suspected ${place}. To accept that, record the table with --expect FILE --update.`;
     case "chosen bounds":
       return `${cause} To accept them, record the table with --expect FILE --update.`;
     case "no room":
@@ -208,7 +208,7 @@ function describeOpen(table: Table): readonly string[] {
     places.set(place, [...(places.get(place) ?? []), what]);
   }
   const open = [...places].map(([place, whats]) => `${listed(whats)} ${place}`);
-  return open.length === 0 ? [] : [`Still open: ${open.join("; ")}.`];
+  return open.length === 0 ? [] : [`Not decided: ${open.join("; ")}.`];
 }
 
 function describeMissingFaults({ entries }: Table): readonly string[] {

@@ -188,7 +188,7 @@ function asText(
 function describeOpenPromises(all: readonly CellResult[], { paint }: Terminal): readonly string[] {
   const open = all.filter(isUnfinished).map(({ entry }) => `${entry.row} under ${entry.crisis}`);
   if (open.length === 0 || all.some(isViolated)) return [];
-  return [`${labelResult(3, paint)} no broken promise was found, but one is open for ${listed(open)}.`];
+  return [`${labelResult(3, paint)} no broken promise was found, but one is undecided for ${listed(open)}.`];
 }
 
 /** Why a store is not protected: the counterexamples, each with a command on one line so that it can be copied. */
