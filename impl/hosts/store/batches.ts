@@ -14,7 +14,7 @@ export function gatherRequests(store: BatchStore, options: BatchOptions = {}): S
 }
 
 /** Parts come and go. One that is forgotten loses only what it has learned about its speed. */
-const mostParts = 20_000;
+export const mostParts: number = 20_000;
 
 /**
  * Like `gatherRequests`, but requests in different parts never share a batch, or wait for each other.

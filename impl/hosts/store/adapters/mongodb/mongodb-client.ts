@@ -1,6 +1,6 @@
 /** Clients of the package `mongodb` that are like the user's. */
 import { untilAborted } from "../../own-connection.ts";
-import type { Copier } from "../../spare-client.ts";
+import type { Copier } from "../../spare/copies.ts";
 
 /** What a client knows about its servers, and its connections to them. Each `hostAddress` prints as host and port. */
 interface Topology {
@@ -50,13 +50,14 @@ export function createCopier(original: MongoClient, describe: (error: unknown) =
         throw error;
       }
     },
+    probe,
     end,
     describe,
   };
 }
 
 /** Asks the primary for any answer. */
-export async function probe(client: MongoClient): Promise<void> {
+async function probe(client: MongoClient): Promise<void> {
   // A closed client would connect again.
   if (hasEnded(client)) throw new Error("the client has ended");
   await client

@@ -6,9 +6,9 @@ import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
 import { checkLabel, checkName } from "../../limits.ts";
 import { showName } from "../../secrets.ts";
-import { SpareClient } from "../../spare-client.ts";
+import { SpareClient } from "../../spare/spare-client.ts";
 import { describeForeignRecord, type Store, type StoredRecord } from "../../store.ts";
-import { createCopier, hasEnded, type MongoClient, probe } from "./mongodb-client.ts";
+import { createCopier, hasEnded, type MongoClient } from "./mongodb-client.ts";
 
 /** The methods of a `Db` of the package `mongodb` that are used. */
 export interface MongoDatabase {
@@ -148,7 +148,11 @@ class Collection implements BatchStore {
     // Another connection would wait too, so the batch goes on.
     if ((await this.#tryWrite()) === "paused") throw new HostError("store", "MongoDB holds up all writes\nWait.");
     // The batch may wait for a document, so its split must not wait for a login. Until then, the user's client serves.
-    if (!this.#isClosed) this.#spare?.reconnect(probe).catch(() => {});
+    if (!this.#isClosed)
+      this.#spare
+        ?.findRoute()
+        .reconnect()
+        .catch(() => {});
   }
 
   close(): void {
@@ -226,7 +230,11 @@ class Collection implements BatchStore {
       const command = { update: this.#name, updates, writeConcern: { w: "majority", j: true, wtimeout: limitMs } };
       // It may have to open a connection first. So it gets as much more time as another login takes.
       const cancel = hostTime.wait(2 * limitMs, async () => {
-        if (!this.#isClosed) await this.#spare?.reconnect(probe).catch(() => {});
+        if (!this.#isClosed)
+          await this.#spare
+            ?.findRoute()
+            .reconnect()
+            .catch(() => {});
         resolve("silent");
       });
       // It goes on after that, so that the client keeps its connection.
@@ -282,7 +290,7 @@ class Collection implements BatchStore {
         const database = client === original ? this.#database : client!.db(databaseName!);
         return database.command({ ...command, maxTimeMS: limitMs }, { readPreference: "primary", signal });
       };
-      return (await (this.#spare?.ask(send, signal) ?? send(original))) as Answer;
+      return (await (this.#spare?.findRoute().ask(send, signal) ?? send(original))) as Answer;
     } catch (error) {
       this.#hasGivenUp ||= Object(error).name === "MongoTopologyClosedError";
       throw describe(error);

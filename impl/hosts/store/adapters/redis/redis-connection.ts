@@ -1,16 +1,17 @@
 /** The way of requests to Redis: which copy of the user's client carries them, and when it is replaced. */
 import { OwnConnection } from "../../own-connection.ts";
-import { type Copier, type Probe, SpareClient } from "../../spare-client.ts";
+import type { Copier } from "../../spare/copies.ts";
+import { SpareClient } from "../../spare/spare-client.ts";
 import * as ioRedis from "./ioredis-copies.ts";
 import * as nodeRedis from "./node-redis-copies.ts";
 import { type Client, end, isCluster } from "./redis-client.ts";
 
-/** The way to a server. */
+/** The way to a server. In a cluster, the key of a request is its `part`; otherwise that is the empty text. */
 export interface RedisLink<Connection> {
   readonly warnings?: readonly Error[];
-  ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal): Promise<T>;
-  connect?(probe?: Probe<Connection>): Promise<unknown>;
-  reconnect?(signal: AbortSignal, probe: Probe<Connection>): Promise<unknown>;
+  ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal, part: string): Promise<T>;
+  connect?(part: string): Promise<unknown>;
+  reconnect?(signal: AbortSignal, part: string): Promise<unknown>;
   close?(): void;
 }
 
@@ -91,7 +92,7 @@ export function linkToPrimary<Connection extends object>(
 /** A copy of a client that finds its servers by itself. The user's client serves while there is none. */
 export function linkToServers<Connection extends object>(
   original: Connection,
-  describe: (error: unknown) => Error,
+  { probe, describe }: Pick<Copier<Connection>, "probe" | "describe">,
 ): RedisLink<Connection> {
   const client = original as unknown as Client;
   const open: Copier<Client>["open"] = (known, signal, report) => {
@@ -99,20 +100,19 @@ export function linkToServers<Connection extends object>(
     if (client.isCluster === true) return ioRedis.openCluster(client, known, signal, report);
     return nodeRedis.openCluster(client, known, signal, report);
   };
-  const spare = new SpareClient<Client>(client, { open, end, describe });
-  const connect = async (probe?: Probe<Connection>): Promise<void> => {
-    // A client that the program has not opened cannot serve.
-    if (spare.client === null && client.isOpen === false) await spare.open();
-    else await spare.connect(probe as Probe<unknown> | undefined);
-  };
+  const spare = new SpareClient<Client>(client, {
+    open,
+    probe: (connection, part) => probe(connection as unknown as Connection, part),
+    end,
+    describe,
+  });
   return {
     warnings: spare.warnings,
-    connect,
-    reconnect: (_signal, probe) => spare.reconnect(probe as Probe<unknown>),
-    async ask(use, signal) {
-      await connect();
-      return spare.ask((connection) => use(connection as unknown as Connection), signal);
-    },
+    // A client that the program has not opened cannot serve.
+    connect: (part) => spare.findRoute(part).connect(client.isOpen === false),
+    reconnect: (_signal, part) => spare.findRoute(part).reconnect(),
+    ask: (use, signal, part) =>
+      spare.findRoute(part).ask((connection) => use(connection as unknown as Connection), signal),
     close: () => spare.close(),
   };
 }

@@ -120,7 +120,7 @@ async function askDirectly(client: object, key: string, needsInfo: boolean, clos
   const stop = (): void => controller.abort(closing.reason);
   closing.addEventListener("abort", stop);
   const ask = (command: readonly string[]): Promise<unknown> => {
-    const answer = link.ask((connection) => send(connection as Client, key, command), signal).catch(() => null);
+    const answer = link.ask((connection) => send(connection as Client, key, command), signal, "").catch(() => null);
     return untilAborted(answer, signal);
   };
   try {

@@ -100,8 +100,9 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * answers, elections stay with their primary. A client from `createSentinel` of `redis` is copied, and the copy follows
  * the events of a sentinel. Version 5 cannot copy that client, so it is used directly, without wake-ups.
  *
- * A copy begins with the nodes or sentinels that the client and the present copy know. If no copy for a cluster or for
- * `createSentinel` works while the client answers, elections use the client itself, with a warning.
+ * A copy begins with the nodes or sentinels that the client and the present copy know. In a cluster and with
+ * `createSentinel`, an election uses the client itself while no copy reaches its server. If the client answers, that
+ * gives a warning.
  *
  * @throws HostError `option` if the client or an option is wrong
  */
@@ -116,26 +117,18 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
   const database = findDatabase(client);
   const make = (): Store => {
-    const own = ownConnection && canCopy(client) ? linkBeside(client, database, timeoutMs) : null;
+    const own = ownConnection && canCopy(client) ? linkBeside(client, prefix, database, timeoutMs) : null;
     const link: Link = own ?? { ask: (use) => use(client) };
     const durability = new Durability(client);
     const close = (): void => {
       link.close?.();
       durability.close();
     };
-    const batches = { ...makeBatches(client, link), close };
-    const openPart = (part: string): [BatchStore, BatchOptions] => {
-      const probePart = (connection: Client): Promise<void> => probe(connection, part || prefix);
-      const connect = async (): Promise<unknown> =>
-        link.connect?.(probePart).catch((error: unknown) => Promise.reject(describeError(client, error)));
-      const reconnect = async (signal: AbortSignal): Promise<unknown> => link.reconnect?.(signal, probePart);
-      return [
-        { ...batches, connect, reconnect },
-        { timeoutMs, size: 1_000 },
-      ];
-    };
-    // In a cluster, no key waits for the node of another.
-    const parts = gatherParts(isCluster(client) ? (key) => key : () => "", openPart);
+    const openPart = (part: string): [BatchStore, BatchOptions] => [
+      { ...makeBatches(client, link, part), close },
+      { timeoutMs, size: 1_000 },
+    ];
+    const parts = gatherParts((key) => findPart(client, key), openPart);
     const store = { ...parts, warnings: link.warnings ?? [], findDataLoss: makeLossFinder(client, link, durability) };
     if (own === null) return store;
     const releases = findReleases(client);
@@ -156,9 +149,17 @@ interface NodeRedisCluster extends NodeRedisClient {
   sendCommand(key: string, isReadOnly: boolean, command: readonly string[]): Promise<unknown>;
 }
 
-function linkBeside(client: Client, database: number | undefined, timeoutMs: number | undefined): Link {
-  if (findsServers(client)) return linkToServers(client, (error) => describeError(client, error));
-  return linkToPrimary(client, database, timeoutMs);
+function linkBeside(client: Client, prefix: string, database: number | undefined, timeoutMs: number | undefined): Link {
+  if (!findsServers(client)) return linkToPrimary(client, database, timeoutMs);
+  return linkToServers(client, {
+    probe: (connection, part) => probe(connection, part || prefix),
+    describe: (error) => describeError(client, error),
+  });
+}
+
+/** In a cluster, no key waits for the node of another. */
+function findPart(client: object, key: string): string {
+  return isCluster(client) ? key : "";
 }
 
 function describeError(client: object, failure: unknown): Error {
@@ -172,31 +173,34 @@ function makeLossFinder(client: object, link: Link, durability: Durability): Non
   return async (key, signal) => {
     // A job that gives up must not end the connection, which elections share. So the link does not get its signal.
     const askInfo = async (): Promise<unknown> => {
-      await link.connect?.((connection) => probe(connection, key));
+      const part = findPart(client, key);
+      await link.connect?.(part);
       signal.throwIfAborted();
-      return link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal);
+      return link.ask((connection) => evaluate(connection, infoScript, [key]), new AbortController().signal, part);
     };
     const info = await untilAborted(askInfo(), signal).catch((error) => Promise.reject(describeError(client, error)));
     return durability.findLoss(key, info);
   };
 }
 
-function makeBatches(client: object, link: Link): BatchStore {
+function makeBatches(client: object, link: Link, part: string): BatchStore {
   const describe = (error: unknown): Error => describeError(client, error);
   /** Runs a script once for each item: a key and its arguments. */
-  const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> =>
-    link
-      .ask(async (connection) => {
-        const answers = await Promise.allSettled(items.map((item) => evaluate(connection, script, item)));
-        const errors = answers.flatMap((answer) => (answer.status === "rejected" ? [answer.reason as unknown] : []));
-        // Behind a proxy, one shard may fail while the connection serves the others.
-        const isLost = (error: unknown): boolean =>
-          errors.length === answers.length ? !isReply(error) : /READONLY/.test(String(error));
-        if (link.close !== undefined && errors.some(isLost)) throw errors.find(isLost);
-        return answers.map((answer) => (answer.status === "fulfilled" ? answer.value : describe(answer.reason)));
-      }, signal)
-      .catch((error: unknown) => Promise.reject(describe(error)));
+  const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> => {
+    const send = async (connection: Client): Promise<unknown[]> => {
+      const answers = await Promise.allSettled(items.map((item) => evaluate(connection, script, item)));
+      const errors = answers.flatMap((answer) => (answer.status === "rejected" ? [answer.reason as unknown] : []));
+      // Behind a proxy, one shard may fail while the connection serves the others.
+      const isLost = (error: unknown): boolean =>
+        errors.length === answers.length ? !isReply(error) : /READONLY/.test(String(error));
+      if (link.close !== undefined && errors.some(isLost)) throw errors.find(isLost);
+      return answers.map((answer) => (answer.status === "fulfilled" ? answer.value : describe(answer.reason)));
+    };
+    return link.ask(send, signal, part).catch((error: unknown) => Promise.reject(describe(error)));
+  };
   return {
+    connect: async () => link.connect?.(part).catch((error: unknown) => Promise.reject(describe(error))),
+    reconnect: async (signal) => link.reconnect?.(signal, part),
     async readMany(keys, signal) {
       const items = keys.map((key) => [key]);
       return (await run(readScript, items, signal)).map((answer, index) => {
