@@ -5,7 +5,7 @@ import type { Answer } from "./answer.ts";
 import { decideAnyEntry } from "./any-entry.ts";
 import { type AnyProtocol, entriesFor } from "./any-protocol.ts";
 import { type CellResult, foundIn, recoveryOf, safetyOf, shownOf } from "./cell-result.ts";
-import { type Mark, markRecovery, markSafety } from "./marks.ts";
+import { isFailure, type Mark, markRecovery, markSafety } from "./marks.ts";
 
 /** The cells that are done. */
 export interface OwnRow {
@@ -13,6 +13,8 @@ export interface OwnRow {
   readonly isDone: boolean;
   /** The error that has ended the work, if there was one. */
   readonly problem?: string;
+  /** The options with which `matrix` gives this row, if it needs any. */
+  readonly options?: string;
 }
 
 export interface OwnCell {
@@ -25,6 +27,7 @@ export interface OwnCell {
 export interface CellRun {
   readonly crisis: string;
   readonly scenario: Scenario;
+  readonly parameters: unknown;
   readonly claim: string | null;
   readonly trace: Trace | undefined;
 }
@@ -48,13 +51,14 @@ export function* decideRow(protocol: AnyProtocol, limits: Limits): Generator<Own
 function describeCell(cell: CellResult): OwnCell {
   const safety = safetyOf(cell);
   const recovery = recoveryOf({ ...cell, recovery: cell.recovery! });
-  const claim = safety.because ?? recovery.because;
+  const marks = [markSafety(safety), markRecovery(recovery)] as const;
+  const claim = isFailure(marks[0]) ? safety.because : (recovery.because ?? safety.because);
   const shown = claim === null ? undefined : shownOf(cell, claim);
   const { crisis } = shown?.entry ?? cell.entry;
   const { scenario } = shown?.verdict.evidence ?? cell.exploration;
   return {
     crisis: cell.entry.crisis!,
-    marks: [markSafety(safety), markRecovery(recovery)],
-    run: { crisis: crisis!, scenario, claim, trace: shown?.verdict.trace },
+    marks,
+    run: { crisis: crisis!, scenario, parameters: cell.entry.parameters, claim, trace: shown?.verdict.trace },
   };
 }

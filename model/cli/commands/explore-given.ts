@@ -24,7 +24,7 @@ import { parametersFrom } from "../options/parameters.ts";
 import { crisisOf, scenarioFrom, type settingOptions } from "../options/scenario.ts";
 import type { ServedFile, Service } from "../process/serve.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { serveRow } from "./explore-row.ts";
+import { type RowQuestion, serveRow } from "./explore-row.ts";
 import { openedTrace } from "./replay.ts";
 import { filesIn } from "./validate.ts";
 
@@ -64,7 +64,7 @@ export async function givenBy(
   const { loaded } = subject;
   const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given!, subject));
   if (loaded === undefined) return { files: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
-  return { hash: `#own${setting}`, ...ownScript(loaded, argument, context.terminal) };
+  return { hash: `#own${setting}`, ...ownScript(loaded, argument, context.terminal, given?.set) };
 }
 
 /** The most processes of an address. */
@@ -101,8 +101,13 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
   return `/${crisis}/${nodes}${rest}`;
 }
 
-/** The script for a user's own protocol, and its row of the map. */
-function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<GivenToPage, "files" | "watch"> {
+/** The script for a user's own protocol, and its row of the map with these changes of its parameters. */
+function ownScript(
+  loaded: Loaded,
+  argument: string,
+  terminal: Terminal,
+  set: RowQuestion["set"] = {},
+): Pick<GivenToPage, "files" | "watch"> {
   const title = basename(loaded.file);
   if (findForeign(loaded.model.protocol) !== undefined) {
     throw new InputError(
@@ -111,7 +116,7 @@ function ownScript(loaded: Loaded, argument: string, terminal: Terminal): Pick<G
     );
   }
   let script = "";
-  const row = serveRow(loaded.file);
+  const row = serveRow({ file: loaded.file, set });
   return {
     files: new Map([
       ["/own.js", scriptOf(() => script)],

@@ -111,6 +111,27 @@ describe("The page", () => {
     });
   });
 
+  test("decides that row with the parameters of --set, and ends it if a step never returns", {
+    tags: "long",
+  }, async () => {
+    const protocol = `export const parameters = { isEndless: false };
+export const claims = [];
+export const protocol = {
+  name: "endless", init: () => 0, durable: () => null, leadership: () => ({ leader: null }), timers: () => ({}),
+  step({ parameters }, state) { while (parameters.isEndless); return [state]; },
+};`;
+    writeFileSync(join(directory, "endless.mjs"), protocol);
+    await served(["./endless.mjs", "--set", "isEndless=true"], async (address) => {
+      const readRow = async (): Promise<OwnRow> => JSON.parse((await ask(new URL("/row.json", address).href)).body);
+      await expect.poll(readRow, { timeout: 300_000, interval: 200 }).toEqual({
+        cells: [],
+        isDone: true,
+        problem: expect.stringMatching(/^endless: step did not return within 10 seconds/),
+        options: "--set isEndless=true",
+      });
+    });
+  });
+
   test("tells a page that is loaded later that the file does not compile", { tags: "long" }, async () => {
     const file = join(directory, "broken.ts");
     writeFileSync(file, exampleProtocol("broken", true));

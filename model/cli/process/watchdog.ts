@@ -53,11 +53,10 @@ export async function watchedOver<T>(
   };
   Object.defineProperty(globalThis, Symbol.for(looking), { value: look, configurable: true });
   // This thread waits for the other threads, but its event loop still runs.
-  let others: Promise<Evaluate> | undefined;
+  const lookAtOthers = watchOtherThreads(endIn);
   const askOthers = async (): Promise<void> => {
     if (performance.now() - found.at < patience) return;
-    others ??= import("./inspector.ts").then(({ inOtherThreads }) => inOtherThreads(endIn));
-    (await others)(`globalThis[Symbol.for("${looking}")]?.(${most()}, ${isInterrupted()})`);
+    await lookAtOthers(most(), isInterrupted());
   };
   const thread = beginThread("watchdog-thread", import.meta.url, { workerData: memory });
   await once(thread, "message");
@@ -73,6 +72,21 @@ export async function watchedOver<T>(
     clearInterval(asking);
     await thread.terminate();
   }
+}
+
+/**
+ * Returns a function that asks the other threads for their running calls.
+ *
+ * @param onCall - gets the description of each call that has taken longer than `mostMs`
+ */
+export function watchOtherThreads(
+  onCall: (call: string) => void,
+): (mostMs: number, isInterrupted: boolean) => Promise<void> {
+  let others: Promise<Evaluate> | undefined;
+  return async (mostMs, isInterrupted) => {
+    others ??= import("./inspector.ts").then(({ inOtherThreads }) => inOtherThreads(onCall));
+    (await others)(`globalThis[Symbol.for("${looking}")]?.(${mostMs}, ${isInterrupted})`);
+  };
 }
 
 function endOf(call: string, seconds: number, isInterrupted: boolean): [InputError, ExitStatus] {

@@ -45,8 +45,8 @@ export function CrisisMap(): JSX.Element {
         {own?.problem !== undefined && <p class="problem" role="alert">{`Your row is not complete. ${own.problem}`}</p>}
         {own !== null && (
           <p class="faint">
-            Your row is checked now. This command also tries your own claims, and further faults:{" "}
-            <code>{`npx interregnum matrix ${algorithms["own"]!.file}`}</code>
+            The first row is your protocol. This command also tries your own claims, and further faults:{" "}
+            <code>{`npx interregnum matrix ${algorithms["own"]!.file} ${own.options ?? ""}`.trimEnd()}</code>
           </p>
         )}
         <label class="setting large one-fault">
