@@ -312,6 +312,13 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await says(linked, "It has happened: this violates “one vote per term”");
   });
 
+  test("Play shows a leader that stays refused, as the map does", async () => {
+    const page = await opened("#stoller/leader-crash/3");
+    await page.getByText("Is there always a leader again?").click();
+    await page.getByRole("listitem").filter({ hasText: "No refused leader stays" }).getByRole("button").click();
+    await says(page, /It has happened: this violates “process \d does not stay a refused leader”/);
+  });
+
   test("A copied address has the claim and the loop that the screen shows", async () => {
     const linked = await opened("#raft/amnesia/3/?one-vote-per-term");
     await says(linked, "It has happened: this violates");

@@ -1,20 +1,29 @@
 import { expect, test } from "vitest";
+import { steppingDownClaims } from "../../catalogue/leaders.ts";
 import { pinned, pinnedRecoveries, pinnedRequests } from "../../catalogue/pins.ts";
 import { mapOf } from "../../matrix/map.ts";
 import { codesOf, open } from "./address.ts";
-import { type Answers, answerFromHere, answerFromStart, chooseTone, holdsAlways } from "./answers.ts";
+import {
+  type Answers,
+  answerFromHere,
+  answerFromStart,
+  chooseTone,
+  describeKept,
+  findWorst,
+  holdsAlways,
+} from "./answers.ts";
 import { fitSetting } from "./game.ts";
 import { lookAhead } from "./lookahead.ts";
-import { findIn, type Report } from "./question.ts";
+import { findIn, type Report, type Topic } from "./question.ts";
 import { addRecorded, listRecorded } from "./recorded.ts";
 import { listViolatedIn } from "./run.ts";
 import { oneLeads, toldApart } from "./words.ts";
 
 const map = mapOf(pinned, pinnedRecoveries, pinnedRequests);
 
-function ask(address: string, claim: string): Answers {
+function ask(address: string, claim: string | readonly string[], about: Topic = "steps"): Answers {
   const { run } = open(address);
-  const question = { setting: run.game.setting, maxStates: 100_000, about: "steps", claims: [claim] } as const;
+  const question = { setting: run.game.setting, maxStates: 100_000, about, claims: [claim].flat() };
   const [here, start] = [codesOf(run), null].map((codes) => [...lookAhead({ ...question, codes })].at(-1)!);
   return { here: here!, start: start!, isReached: true };
 }
@@ -56,6 +65,35 @@ test("A claim that holds outside its premises is not good, as the map has it in 
   expect(map["lease"]!["fast-clock"]!.marks[0]).toMatchObject({ word: "one", isPromised: false });
   expect([holdsAlways(answers, oneLeads), chooseTone(answers, oneLeads)]).toEqual([true, "open"]);
   expect(chooseTone(ask("lease/calm", oneLeads), oneLeads)).toBe("good");
+});
+
+test("Neither is any other claim of the algorithm outside its premises", () => {
+  const claim = "one leader per epoch";
+  const answers = ask("token-ring/amnesia", claim);
+  expect([chooseTone(answers, claim), describeKept(answers, claim)]).toEqual(["open", expect.stringMatching(/^holds/)]);
+  expect(chooseTone(ask("token-ring/calm", claim), claim)).toBe("good");
+});
+
+test("A claim that holds because nobody ever leads is not good, as the map says not tested", () => {
+  const answers = ask("chang-roberts/missing-link/3", oneLeads);
+  expect(map["chang-roberts"]!["missing-link"]!.safety).toBe("not tested");
+  expect(chooseTone(answers, oneLeads)).toBe("open");
+  expect(answerFromStart(answers, oneLeads, ["yes", "no"])).toMatch(/^From the start: not tested, since its witness/);
+});
+
+test("A leader that stays refused is found where the map has one, and its run plays", () => {
+  const claims = steppingDownClaims(3);
+  const names = claims.map(({ name }) => name);
+  const answers = ask("stoller/leader-crash/3", names, "runs");
+  const { name } = findWorst(answers, claims);
+  expect([map["stoller"]!["leader-crash"]!.recovery, findIn(answers.start, name)?.verdict]).toEqual([
+    "refused",
+    "violated",
+  ]);
+  expect(open(findIn(answers.start, name)!.address!)).toMatchObject({ problem: null, claim: name });
+  expect(listRecorded(map, fitSetting("stoller", ["leader-crash"], 3)).map(({ claim }) => claim)).toContain(name);
+  const calm = ask("stoller/calm/3", names, "runs");
+  expect(chooseTone(calm, findWorst(calm, claims).name)).toBe("good");
 });
 
 test("Raft's writes are not safe with a lost disk", { tags: "long" }, () => {

@@ -16,14 +16,16 @@ export interface Answers {
 /** The colour of an answer. */
 export type Tone = "bad" | "good" | "open";
 
-/** Whether a claim holds, at least within bounds. */
+/** Whether a claim was tested and holds, at least within bounds. */
 export function isKept(finding: Finding | undefined): boolean {
+  if (finding?.notTested !== undefined) return false;
   return finding?.verdict === "holds" || finding?.verdict === "holds within bounds";
 }
 
 /** Whether the answer from the start leaves nothing to ask about the current state. */
 export function holdsAlways({ start, isReached }: Answers, claim: string): boolean {
-  return isReached && findIn(start, claim)?.verdict === "holds";
+  const finding = findIn(start, claim);
+  return isReached && isKept(finding) && finding!.verdict === "holds";
 }
 
 /** Whether a claim holds from the start only with these amounts of its faults, for all that is promised. */
@@ -38,6 +40,18 @@ export function chooseTone(answers: Answers, claim: string): Tone {
   if (here?.verdict === "violated") return "bad";
   if (isLuck(answers, claim)) return "open";
   return holdsAlways(answers, claim) || (isKept(here) && isKept(findIn(answers.start, claim))) ? "good" : "open";
+}
+
+/** Of some claims that are shown as one, the one with the worst answer. One that was not tested counts last. */
+export function findWorst<One extends { readonly name: string }>(answers: Answers, claims: readonly One[]): One {
+  const rank = ({ name }: One): number => {
+    const [here, start] = [findIn(answers.here, name), findIn(answers.start, name)];
+    const order = [here?.verdict === "violated", start?.verdict === "violated"];
+    if (order.includes(true)) return order.indexOf(true);
+    if (start?.notTested !== undefined) return 4;
+    return chooseTone(answers, name) === "open" ? 2 : 3;
+  };
+  return claims.reduce((worst, one) => (rank(one) < rank(worst) ? one : worst));
 }
 
 /** Answers whether a claim can be violated from the current state on. */
@@ -67,6 +81,7 @@ export function answerFromStart(answers: Answers, claim: string, [violated, hold
     const when = way === undefined ? "as the map shows" : `in ${counted(way.codes.length, "step")}`;
     return `From the start: ${violated}, ${when}${needs === undefined ? "" : `, with ${needs}`}.`;
   }
+  if (finding?.notTested !== undefined) return `From the start: not tested, since ${finding.notTested}.`;
   if (finding?.verdict === "holds") return `From the start: ${holds}.`;
   if (finding?.verdict === "holds within bounds") return `From the start: ${holds}, ${describeBounds(finding)}.`;
   return `From the start: ${describeOpen(answers.start)}.`;
@@ -78,8 +93,11 @@ export function describeKept(answers: Answers, claim: string): string {
   const chance = (finding ?? findIn(answers.start, claim))?.isAlmostSure
     ? ", with probability 1: timers are random"
     : "";
-  if (holdsAlways(answers, claim))
-    return chance === "" ? "holds in every run with these faults" : `holds from the start on${chance}`;
+  if (holdsAlways(answers, claim)) {
+    const holds = chance === "" ? "holds in every run with these faults" : `holds from the start on${chance}`;
+    return isLuck(answers, claim) ? `${holds}, but is not promised under them` : holds;
+  }
+  if (finding?.notTested !== undefined) return "not tested from here";
   if (finding?.verdict === "holds") return `holds from here on${chance}`;
   if (finding?.verdict === "holds within bounds") return `holds from here on, ${describeBounds(finding)}`;
   return answers.here?.isDone === true ? "undecided from here" : "not known yet from here";

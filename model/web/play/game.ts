@@ -8,7 +8,7 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { allCrises, type FurtherCrisis, namedCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { earlierVersions, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
-import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
+import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
 import { canonical, type Scenario, type Snapshot } from "../../checker/index.ts";
@@ -184,18 +184,20 @@ export function additions(): readonly Addition[] {
   return interregnumOwn === undefined ? interregnumAdditions : [interregnumOwn, ...interregnumAdditions];
 }
 
-/** A model with its claims about states and steps, and the common claims about the number of leaders. */
+/** The claims of a model about states and steps, and the common claims about the number of leaders. */
+export function listFiniteClaims(model: Model): readonly Claim[] {
+  return withClaims(model, leadersClaims()).filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes");
+}
+
+/** A model with those claims. A witness belongs to the runs from the start, and a game may be past it. */
 function playable(model: Model): Model {
-  const claims = withClaims(model, leadersClaims())
-    .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes")
-    .map(({ witness: _, ...claim }) => claim);
-  return changed(model, { claims });
+  return changed(model, { claims: listFiniteClaims(model).map(({ witness: _, ...claim }) => claim) });
 }
 
 /** The claims about infinite runs: those of the crisis matrix, and those of the algorithm. */
-export function endlessClaims({ algorithm }: Pick<Setting, "algorithm">): readonly LivenessClaim[] {
+export function endlessClaims({ algorithm, nodes }: Pick<Setting, "algorithm" | "nodes">): readonly LivenessClaim[] {
   const own = algorithms[algorithm]!.model.claims.filter((claim: Claim) => isLiveness(claim));
-  return withClaims({ claims: recoveryClaims() }, own) as readonly LivenessClaim[];
+  return withClaims({ claims: [...recoveryClaims(), ...steppingDownClaims(nodes)] }, own) as readonly LivenessClaim[];
 }
 
 /** Whether a claim about infinite runs can be decided from any state. `eventually` also depends on the steps before. */

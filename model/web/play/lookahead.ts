@@ -5,18 +5,35 @@
  * is only about the steps that the player can still take. So the second can hold where the first is violated.
  */
 
-import type { Claim } from "../../../spec/claim.ts";
+import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/entry.ts";
-import { leadersClaims } from "../../catalogue/leaders.ts";
+import { isSteppingDown, leadersClaims } from "../../catalogue/leaders.ts";
 import { isOnePromisedIn, isPromisedIn } from "../../catalogue/promised.ts";
+import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { asWidest } from "../../checker/decide/index.ts";
-import type { ClaimResult, DecideOptions, Scenario, Verdict } from "../../checker/index.ts";
+import {
+  type ClaimResult,
+  circumstances,
+  type DecideOptions,
+  type Scenario,
+  type Verdict,
+} from "../../checker/index.ts";
 import { decideClaims } from "../../matrix/any-entry.ts";
+import { reasonInWords } from "../../output/text/not-tested.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import { addressOf, placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
-import { addChanges, boundsFrom, endlessClaims, type Game, gameOf, isAboutWhatFollows, playedFaults } from "./game.ts";
+import {
+  addChanges,
+  boundsFrom,
+  endlessClaims,
+  type Game,
+  gameOf,
+  isAboutWhatFollows,
+  listFiniteClaims,
+  playedFaults,
+} from "./game.ts";
 import { changesIn } from "./given.ts";
 import type { Finding, Question, Report } from "./question.ts";
 import { oneLeads, toldApart } from "./words.ts";
@@ -25,8 +42,10 @@ import { oneLeads, toldApart } from "./words.ts";
 export function* lookAhead(question: Question): Generator<Report> {
   const { setting, codes, maxStates, about } = question;
   const played = gameOf(setting);
-  const all = about === "runs" ? endlessClaims(setting).filter(isAboutWhatFollows) : played.simulation.claims;
-  const claims = all.filter(({ name }) => question.claims?.includes(name) ?? true).map(askWithRequests);
+  const isAsked = (name: string): boolean => question.claims?.includes(name) ?? true;
+  const claims = listClaimsAbout(question, played)
+    .filter(({ name }) => isAsked(name))
+    .map(askWithRequests);
   const entry = makeEntry(gameOf(setting, claims), codes);
   const violations = new Map<string, Finding>();
   const noteViolations = (verdicts: readonly Verdict[]): void => {
@@ -54,8 +73,16 @@ export function* lookAhead(question: Question): Generator<Report> {
   for (; step.done !== true; step = search.next()) {
     yield { isDone: false, states: step.value.states, findings: [...violations.values()] };
   }
-  const findings = step.value.verdicts.map((result) => describeResult(played, codes, result));
+  const findings = step.value.verdicts
+    .filter(({ kind }) => kind !== "sometimes")
+    .map((result) => describeResult(played, codes, result));
   yield { isDone: true, states: asWidest(step.value).states, findings };
+}
+
+/** From the start, the claims keep their witnesses, as in a command. So none holds only because nothing happens. */
+function listClaimsAbout({ about, codes }: Question, { setting, algorithm, simulation }: Game): readonly Claim[] {
+  if (about === "runs") return endlessClaims(setting).filter(isAboutWhatFollows);
+  return codes === null && algorithm.isExhibit !== true ? listFiniteClaims(algorithm.model) : simulation.claims;
 }
 
 /** A model may promise one leader only without requests. The page asks how many can lead in any run, as the map does. */
@@ -87,13 +114,14 @@ function makeEntry(game: Game, codes: Question["codes"]): Entry {
 }
 
 function describeResult(game: Game, codes: Question["codes"], result: ClaimResult): Finding {
-  const { claim, verdict, trace, liveness, evidence } = result;
+  const { claim, verdict, trace, liveness, evidence, notTested } = result;
   if (trace === undefined) {
     const bounds = { ...evidence.scenario.bounds, ...result.bounds };
     return {
       claim,
       verdict,
       ...(verdict === "holds within bounds" && { bounds }),
+      ...(notTested !== undefined && { notTested: reasonInWords(notTested) }),
       ...(isLuck(game, claim) && { isLuck: true }),
       ...(liveness?.almostSurely === true && { isAlmostSure: true }),
     };
@@ -108,13 +136,17 @@ function describeResult(game: Game, codes: Question["codes"], result: ClaimResul
   return { claim, verdict, way, address: addressOf(run, claim), ...(needs !== "" && { needs }) };
 }
 
-/** Whether the faults of a game lie outside the premises on which the number of its leaders rests. */
+/** Whether the map, or the page of the algorithm, has a good result for a claim in brackets under the faults of a game. */
 function isLuck(game: Game, claim: string): boolean {
   const { setting, algorithm } = game;
   if (algorithm.isExhibit === true) return false;
   const crisis = playedFaults.get(setting.faults.join("+"))?.name ?? null;
   const entry = { ...makeEntry(game, null), row: setting.algorithm, crisis, model: algorithm.model };
-  return claim === oneLeads ? !isOnePromisedIn(entry) : claim === toldApart && !isPromisedIn(entry);
+  if (claim === oneLeads) return !isOnePromisedIn(entry);
+  if (claim === toldApart) return !isPromisedIn(entry);
+  if (isSteppingDown(claim) || recoveryClaims().some(({ name }) => name === claim)) return false;
+  const own = algorithm.model.claims.find(({ name }) => name === claim)!;
+  return !isClaimed(own, circumstances(game.scenario, algorithm.model));
 }
 
 function describeNeed(field: string, scenario: Scenario): string {

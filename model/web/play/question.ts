@@ -31,7 +31,9 @@ export interface Finding {
   readonly bounds?: Readonly<Record<string, number>>;
   /** Set if it holds with probability 1, but not in every fair run. */
   readonly isAlmostSure?: true;
-  /** Set if it holds outside the premises, where the map has brackets. */
+  /** Why the verdict says nothing, such as `it needs epochs`. */
+  readonly notTested?: string;
+  /** Set if it holds outside its premises, where the map and the pages have brackets. */
   readonly isLuck?: true;
   /** The steps that violate it. */
   readonly way?: Way;

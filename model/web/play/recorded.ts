@@ -1,4 +1,5 @@
 /** What the map has recorded about a game. Its searches went much further than those of a browser. */
+import { steppingDownClaims } from "../../catalogue/leaders.ts";
 import type { MapCell, MapOfCrises } from "../../matrix/map.ts";
 import { countTicks } from "../../matrix/words.ts";
 import { counted } from "../../output/text/words.ts";
@@ -27,7 +28,9 @@ export function listRecorded(map: MapOfCrises, setting: Setting): readonly Findi
 function listViolated({ recovers }: MapCell, showing: Showing): readonly string[] {
   if (showing === "two") return [oneLeads, toldApart];
   if (showing === "fenced") return [oneLeads];
-  return showing === "refused" ? [] : Object.keys(recovers).filter((claim) => recovers[claim] === "violated");
+  // The map does not say which process stays, and the page shows these claims as one.
+  if (showing === "refused") return steppingDownClaims(3).map(({ name }) => name);
+  return Object.keys(recovers).filter((claim) => recovers[claim] === "violated");
 }
 
 /** A report from the start, with the recorded violations that it has not found itself. */

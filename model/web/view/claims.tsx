@@ -45,6 +45,7 @@ export function Claims({ run, isPaused, onShow }: ClaimsProps): JSX.Element {
           <ClaimLine
             key={claim.name}
             {...{ claim, onShow, ...describe(claim) }}
+            title={nameClaim(claim)}
             answers={now.includes(claim.name) || simulation.findUnmetNeed(claim) !== undefined ? null : answers}
           >
             {claim.words}
@@ -69,6 +70,7 @@ function Badge({ now, soon }: { readonly now: number; readonly soon: number }): 
 
 interface ClaimLineProps extends Pick<ClaimsProps, "onShow"> {
   readonly claim: Claim;
+  readonly title: string;
   readonly tone: Tone;
   readonly text: string;
   /** `null` if the text says all. */
@@ -80,7 +82,7 @@ interface ClaimLineProps extends Pick<ClaimsProps, "onShow"> {
 const signs: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", open: "" };
 
 /** A claim in a list, with its answers. */
-export function ClaimLine({ claim, tone, text, answers, onShow, children }: ClaimLineProps): JSX.Element {
+export function ClaimLine({ claim, title, tone, text, answers, onShow, children }: ClaimLineProps): JSX.Element {
   const way = findIn(answers?.here ?? null, claim.name)?.way;
   return (
     <li>
@@ -88,7 +90,7 @@ export function ClaimLine({ claim, tone, text, answers, onShow, children }: Clai
         {signs[tone]}
       </span>
       <div>
-        <strong>{capitalize(nameClaim(claim))}</strong>
+        <strong>{capitalize(title)}</strong>
         <span class="faint">{`: ${text}`}</span>
         {way !== undefined && way.codes.length > 0 && (
           <button type="button" class="small" onClick={() => onShow(way, claim.name)}>

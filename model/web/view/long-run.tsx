@@ -1,9 +1,11 @@
 /** Shows whether one process always leads again in infinite runs. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { isSteppingDown } from "../../catalogue/leaders.ts";
+import { nameClaim } from "../../output/text/claims.ts";
 import { counted } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
-import { chooseTone, describeKept } from "../play/answers.ts";
+import { chooseTone, describeKept, findWorst } from "../play/answers.ts";
 import { endlessClaims, isAboutWhatFollows } from "../play/game.ts";
 import { findIn } from "../play/question.ts";
 import type { Run } from "../play/run.ts";
@@ -25,7 +27,20 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
   // This network can repeat a message forever, and then no recovery is permanent.
   const isAsked = game.scenario.network !== "duplicating";
   const isHidden = !isOpen || !isAsked;
-  const answers = useAnswers("runs", run, { about: "runs", isPaused: isPaused || isHidden, isStartPaused: isHidden });
+  const claims = endlessClaims(game.setting);
+  const refusals = claims.filter(({ name }) => isSteppingDown(name));
+  const others = claims.filter(({ name }) => !isSteppingDown(name));
+  const asking = { about: "runs", isPaused: isPaused || isHidden, isStartPaused: isHidden } as const;
+  const answers = useAnswers("runs", run, { ...asking, claims: others.map(({ name }) => name) });
+  // These have a history variable, which would make the search for the others larger. A moment of Watch lacks it.
+  const hasPast = answers.isReached;
+  const ofRefusals = useAnswers("refusals", run, {
+    ...asking,
+    claims: refusals.map(({ name }) => name),
+    isPaused: asking.isPaused || !hasPast,
+  });
+  const refusal = findWorst(ofRefusals, refusals);
+  const lines = [...others.map((claim) => [claim, answers] as const), [refusal, ofRefusals] as const];
   const problem = answers.here?.problem;
   const note =
     problem === undefined
@@ -35,17 +50,19 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
     <details class="claims" open={isOpen} onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
       <summary>Is there always a leader again?</summary>
       <ul>
-        {endlessClaims(game.setting).map((claim) => {
+        {lines.map(([claim, found]) => {
           const isDecided = isAsked && isAboutWhatFollows(claim);
-          const way = findIn(answers.here, claim.name)?.way;
-          const text = way === undefined ? describeKept(answers, claim.name) : describeViolation(way);
+          const way = findIn(found.here, claim.name)?.way;
+          const kept = found === answers || hasPast ? describeKept(found, claim.name) : "it needs the past";
+          const text = way === undefined ? kept : describeViolation(way);
           return (
             <ClaimLine
               key={claim.name}
               {...{ claim, onShow }}
-              tone={chooseTone(answers, claim.name)}
+              title={claim === refusal ? "no refused leader stays" : nameClaim(claim)}
+              tone={chooseTone(found, claim.name)}
               text={isDecided ? text : "not decided on this page"}
-              answers={isDecided ? answers : null}
+              answers={isDecided ? found : null}
             >
               {!isOpenAtFirst && claim.words}
             </ClaimLine>
