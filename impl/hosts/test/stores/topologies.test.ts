@@ -17,6 +17,8 @@ const mustBeThere = process.env["INTERREGNUM_RUNTIMES"] === "all";
 interface Hang {
   /** The most sockets in the first 10 seconds, in which attempts to connect begin, and in the 12 seconds after them. */
   readonly sockets: { readonly early: number; readonly late: number };
+  /** By how many sockets two peaks can differ without a leak: each of the two clients may have one more attempt. */
+  readonly noise: number;
   /** How long it ran after `close()` had returned, in milliseconds; infinite if it had to be killed. */
   readonly lingeredMs: number;
 }
@@ -45,7 +47,8 @@ async function watchHang({ name }: Topology, { servers }: Deployment): Promise<H
     const sockets = { early: await findMost(10_000), late: await findMost(12_000) };
     child.send("close");
     await atMost(30_000, ended);
-    return { sockets, lingeredMs: child.exitCode === 0 ? Number(await output) : Number.POSITIVE_INFINITY };
+    const lingeredMs = child.exitCode === 0 ? Number(await output) : Number.POSITIVE_INFINITY;
+    return { sockets, noise: 2 * Math.max(2, servers.length), lingeredMs };
   } finally {
     child.kill("SIGKILL");
     for (const { resume } of pauses) resume();
@@ -95,7 +98,7 @@ function describeTopology(topology: Topology): void {
 
     test("keeps a bounded number of sockets", () => {
       expect(hang.sockets.early).toBeGreaterThan(0);
-      expect(hang.sockets.late).toBeLessThanOrEqual(hang.sockets.early + 4);
+      expect(hang.sockets.late).toBeLessThanOrEqual(hang.sockets.early + hang.noise);
     });
 
     test("lets the program end within a few seconds after close()", () => {
