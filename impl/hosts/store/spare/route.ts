@@ -4,7 +4,7 @@
  * Requests move to a copy only after it has answered a probe at their server. A login is no such answer, and neither is
  * the answer to another route, since both may have reached only other servers. Requests leave a copy for the user's
  * client only if that answers and the copy does not: it may be busy, or know fewer servers. A login that fails is no
- * reason to move, since every outage causes that.
+ * reason to move, since every outage causes that. Only requests without any copy go to the user's client in any case.
  */
 import { hostTime } from "../../portable/time.ts";
 import { onAbort } from "../own-connection.ts";
@@ -14,6 +14,8 @@ import { type Copies, type Copy, patienceMs, pauseMs } from "./copies.ts";
 const firstCopyMs = 1_000;
 /** How long a probe may take, in milliseconds. A later answer may only mean that an outage has ended for all clients. */
 const probeMs = 1_000;
+/** How long requests wait for the answer of the present copy, in milliseconds. Their own copy will end soon. */
+const followMs = 100;
 
 /** A client that can carry the requests. */
 interface Carrier<Client> {
@@ -40,16 +42,16 @@ export class Route<Client> {
   readonly #closing = new AbortController();
   /** For each request that was given up and still waits in the current client, the function that rejects it. */
   readonly #abandoned = new Set<() => void>();
-  /** The copies that were probed. */
-  readonly #tried = new WeakSet<Copy<Client>>();
-  /** The move to a copy that is under way. */
+  /** The try of the present copy, as long as it lasts or its probe waits. */
+  #following: { readonly copy: Copy<Client>; readonly done: Promise<void> } | null = null;
+  /** The move to a new copy that is under way. */
   #moving: Promise<void> | null = null;
   /** Why the last move has failed; `null` if it has not, or still has time. */
   #failure: { readonly error: unknown } | null = null;
   /** Settles when requests no longer wait for a copy; `null` before they have to. */
   #choosing: Promise<void> | null = null;
-  /** Since when the user's client has answered all requests; `null` if the last has failed. */
-  #servedSinceMs: number | null = null;
+  /** Since when the user's client has answered all requests, and how a copy has failed since; `null` if it has not. */
+  #served: { readonly sinceMs: number; failure?: { readonly error: unknown } } | null = null;
   #hasWarned = false;
 
   constructor(options: RouteOptions<Client>) {
@@ -69,16 +71,18 @@ export class Route<Client> {
     const { copy } = this.#current;
     const { present } = this.#copies;
     if (copy !== null && copy === present) return;
-    const moving = this.#move(present === null || this.#tried.has(present) ? null : present);
+    const moving = present === null ? this.#move() : this.#follow(present).catch(() => this.#move());
     const settled = moving.catch(() => {});
     this.#choosing ??= this.#choose(settled);
-    if (copy === null || !this.#copies.isOpen(copy)) await (needsCopy ? moving : this.#choosing);
+    if (copy !== null) await this.#isInTime(followMs, settled);
+    const kept = this.#current.copy;
+    if (kept === null || !this.#copies.isOpen(kept)) await (needsCopy ? moving : this.#choosing);
   }
 
   /** Moves to a new copy because requests fail. */
   reconnect(): Promise<void> {
-    this.#servedSinceMs = null;
-    const moving = this.#move(null);
+    this.#served = null;
+    const moving = this.#move();
     void this.#giveWay();
     return moving;
   }
@@ -96,7 +100,7 @@ export class Route<Client> {
       const answer = question(carrier.client);
       const forget = (): void => reject(signal.reason);
       const abandon = (): void => {
-        this.#servedSinceMs = null;
+        this.#served = null;
         if (this.#current === carrier) this.#abandoned.add(forget);
         else forget();
       };
@@ -117,7 +121,6 @@ export class Route<Client> {
   /** Ends the route, which must not be used again. */
   close(): void {
     this.#closing.abort();
-    this.#failure = null;
     this.#use(this.#original);
   }
 
@@ -130,12 +133,22 @@ export class Route<Client> {
     if (this.#current === before) this.#use(this.#original);
   }
 
-  /** @param known - the copy to try; `null` for a new one */
-  #move(known: Copy<Client> | null): Promise<void> {
+  #follow(copy: Copy<Client>): Promise<void> {
+    if (this.#following?.copy === copy) return this.#following.done;
+    const probing = this.#probe(copy.client);
+    const following = { copy, done: this.#tryCopy(copy, probing) };
+    this.#following = following;
+    void Promise.allSettled([probing, following.done]).then(() => {
+      if (this.#following === following) this.#following = null;
+    });
+    return following.done;
+  }
+
+  #move(): Promise<void> {
     if (this.#moving !== null) return this.#moving;
+    if (this.#closing.signal.aborted) return Promise.resolve();
     this.#failure = null;
-    const trying = known === null ? this.#tryNewCopy() : this.#tryCopy(known);
-    this.#moving = trying
+    this.#moving = this.#tryNewCopy()
       .catch((error: unknown) => {
         this.#noteFailure(error);
         throw error;
@@ -149,25 +162,25 @@ export class Route<Client> {
   async #tryNewCopy(): Promise<void> {
     const { login, overdue } = this.#copies.open();
     void overdue.then((error) => this.#noteFailure(error));
-    await this.#tryCopy(await login);
+    const copy = await login;
+    if (copy !== this.#current.copy && this.#copies.isOpen(copy)) await this.#tryCopy(copy, this.#probe(copy.client));
+    this.#failure = null;
   }
 
-  /** Takes a copy if it answers in time, and rejects otherwise. */
-  async #tryCopy(copy: Copy<Client>): Promise<void> {
-    if (copy === this.#current.copy || !this.#copies.isOpen(copy)) return;
-    this.#tried.add(copy);
+  /** Takes a copy if it answers its probe in time, and rejects otherwise. */
+  async #tryCopy(copy: Copy<Client>, probing: Promise<void>): Promise<void> {
     this.#copies.hold(copy);
     let lastError: unknown = new Error(`no answer within ${pauseMs} ms after the login`);
     // An error does not end the wait, so a new copy stays open for other routes.
     const answer = new Promise((resolve) => {
-      this.#probe(copy.client).then(resolve, (error: unknown) => {
+      probing.then(resolve, (error: unknown) => {
         lastError = error;
       });
     });
     const hasAnswered = await this.#isInTime(pauseMs, answer);
     const isOpen = this.#copies.isOpen(copy);
-    if (isOpen && hasAnswered) {
-      this.#failure = null;
+    const hasNewer = copy.isRetired && this.#current.copy?.isRetired === false;
+    if (isOpen && hasAnswered && !hasNewer) {
       this.#copies.accept(copy);
       this.#use({ client: copy.client, copy, probing: null });
     }
@@ -178,32 +191,36 @@ export class Route<Client> {
   #noteFailure(error: unknown): void {
     if (this.#closing.signal.aborted) return;
     this.#failure = { error };
-    // An attempt is shared during the pause. So only after that has it surely failed while the user's client answered.
-    const servedMs = this.#servedSinceMs === null ? 0 : hostTime.steadyMs() - this.#servedSinceMs;
-    if (servedMs >= pauseMs) this.#warn(error);
+    this.#confirmFailure();
     void this.#giveWay();
+  }
+
+  /** An attempt is shared during the pause. So only after that has it surely failed while the user's client answered. */
+  #confirmFailure(): void {
+    const served = this.#served;
+    if (served === null || this.#failure === null || hostTime.steadyMs() - served.sinceMs < pauseMs) return;
+    served.failure = this.#failure;
   }
 
   /** While no new copy works, lets the user's client serve, if it answers and the current copy does not. */
   async #giveWay(): Promise<void> {
-    const [failure, carrier] = [this.#failure, this.#current];
-    if (failure === null || carrier.copy === null || !(await this.#answers(this.#original))) return;
+    const carrier = this.#current;
+    if (this.#failure === null || carrier.copy === null || !(await this.#answers(this.#original))) return;
     // A copy that has ended gets no probe: it might connect again.
     if (this.#current !== carrier || (this.#copies.isOpen(carrier.copy) && (await this.#answers(carrier)))) return;
-    if (this.#current !== carrier) return;
-    this.#use(this.#original);
-    this.#warn(failure.error);
+    if (this.#current === carrier) this.#use(this.#original);
   }
 
-  /** A copy that has failed in an outage is no cause for a warning. So another is tried while the user's client serves. */
+  /** Warns if a copy has failed between two answers of the user's client. An outage is no cause, so it tries another. */
   #noteAnswer(hasAnswered: boolean): void {
-    this.#servedSinceMs = hasAnswered ? (this.#servedSinceMs ?? hostTime.steadyMs()) : null;
-    if (hasAnswered && this.#failure !== null && !this.#hasWarned) this.#move(null).catch(() => {});
-  }
-
-  #warn(error: unknown): void {
-    this.#hasWarned = true;
-    this.#options.warn(error);
+    this.#served = hasAnswered ? (this.#served ?? { sinceMs: hostTime.steadyMs() }) : null;
+    if (this.#served === null || this.#hasWarned) return;
+    // A login that is overdue and goes on is failing now.
+    if (this.#moving !== null) this.#confirmFailure();
+    const { failure } = this.#served;
+    this.#hasWarned = failure !== undefined;
+    if (failure !== undefined) this.#options.warn(failure.error);
+    else if (this.#failure !== null) this.#move().catch(() => {});
   }
 
   /** Whether a client answers a probe in time. */
@@ -243,7 +260,7 @@ export class Route<Client> {
     const before = this.#current;
     if (next === before) return;
     this.#current = next;
-    this.#servedSinceMs = null;
+    this.#served = null;
     if (next.copy !== null) this.#copies.hold(next.copy);
     if (before.copy !== null) this.#copies.release(before.copy);
     for (const forget of this.#abandoned) forget();

@@ -58,6 +58,14 @@ class Bench {
     await vi.advanceTimersByTimeAsync(9_000);
   }
 
+  /** Sends a request twice a second without `connect`, as the adapter for MongoDB does. */
+  async askFor(ms: number): Promise<void> {
+    for (let passedMs = 0; passedMs < ms; passedMs += 500) {
+      void this.spare.findRoute().ask(this.send, new AbortController().signal);
+      await vi.advanceTimersByTimeAsync(500);
+    }
+  }
+
   /** Lets a new copy log in, and answer until it serves. */
   async replace(name: (known: readonly string[]) => string): Promise<void> {
     await this.reconnect(async (known) => {
@@ -92,6 +100,7 @@ test.each([
     expect([bench.findClient(), spare.warnings]).toEqual(["first", []]);
     await bench.reconnect(login);
     expect([bench.findClient(), ended]).toEqual(["user", ["first"]]);
+    await bench.askFor(6_000);
     const [warning] = spare.warnings;
     expect(warning!.message).toContain(`can cost the lead: ${cause}\n`);
     await bench.reconnect(login);
@@ -127,6 +136,7 @@ test("The user's client takes over, with a warning, if copies log in and only it
   await bench.replace(() => "first");
   await bench.reconnect(async () => "deaf");
   expect([bench.findClient(), bench.ended]).toEqual(["user", ["deaf", "first"]]);
+  await bench.askFor(6_000);
   expect(bench.spare.warnings[0]!.message).toContain("no answer within 2000 ms after the login\n");
 });
 
@@ -363,25 +373,72 @@ describe.each(["AB", "BA", "BAC"])("With the parts %s on different servers,", (o
     elections.bench.isCut = (client, part) =>
       part === "A" ? !["user", "copy 1"].includes(client) : client === "copy 1";
     await vi.advanceTimersByTimeAsync(60_000);
-    expect([elections.bench.findClient("A"), elections.measureGapMs("A") < 600]).toEqual(["user", true]);
+    expect([elections.bench.findClient("A"), elections.measureGapMs("A") < 700]).toEqual(["user", true]);
   });
 });
 
-describe("While the user's client serves,", () => {
-  /** Asks as MongoDB does, which opens a copy only after a failure. */
-  async function askFor(bench: Bench, ms: number): Promise<void> {
-    for (let passedMs = 0; passedMs < ms; passedMs += 500) {
-      void bench.spare.findRoute().ask(bench.send, new AbortController().signal);
-      await vi.advanceTimersByTimeAsync(500);
-    }
+test("A request waits for the present copy, and does not go to one that is about to end", async () => {
+  const bench = new Bench();
+  await bench.replace(() => "first");
+  bench.delaysMs.set("first", 20).set("second", 20);
+  const connect = (): Promise<string> =>
+    bench.spare
+      .findRoute("A")
+      .connect(false)
+      .then(() => bench.findClient("A"));
+  void connect();
+  await vi.advanceTimersByTimeAsync(100);
+  bench.login = async () => "second";
+  void bench.spare.findRoute().reconnect();
+  await vi.advanceTimersByTimeAsync(2_010);
+  const chosen = connect();
+  await vi.advanceTimersByTimeAsync(100);
+  expect(await chosen).toBe("second");
+});
+
+test.each([
+  ["are refused", refuse],
+  ["hang", hang],
+])("A part tries the present copy again after a probe has failed, while logins %s", async (_, login) => {
+  const bench = new Bench();
+  await bench.replace(() => "first");
+  bench.login = login;
+  bench.delaysMs.set("first", 8_000);
+  for (let request = 0; request < 20; request++) {
+    void bench.spare.findRoute("A").connect(false);
+    await vi.advanceTimersByTimeAsync(500);
+    bench.delaysMs.set("first", 0);
   }
+  expect(bench.findClient("A")).toBe("first");
+
+  // A login that still hangs has failed for the next fault, too.
+  bench.isCut = (client) => client === "first";
+  bench.spare
+    .findRoute("A")
+    .reconnect()
+    .catch(() => {});
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(bench.findClient("A")).toBe("user");
+});
+
+describe("While the user's client serves,", () => {
+  test("an outage after an idle time gives no warning", async () => {
+    const bench = new Bench();
+    await bench.askFor(500);
+    await vi.advanceTimersByTimeAsync(60_000);
+    bench.delaysMs.clear();
+    bench.login = refuse;
+    await bench.spare.findRoute().connect(false);
+    await bench.askFor(5_000);
+    expect(bench.spare.warnings).toEqual([]);
+  });
 
   test.each([
     ["an outage gives no warning", async (): Promise<string> => "first", 0],
     ["copies that fail after an outage, too, give a warning", refuse, 1],
   ])("%s", async (_, login, warnings) => {
     const bench = new Bench();
-    await askFor(bench, 5_000);
+    await bench.askFor(5_000);
     bench.delaysMs.clear();
     await bench.reconnect(refuse);
     bench.spare
@@ -390,7 +447,7 @@ describe("While the user's client serves,", () => {
       .catch(() => {});
     bench.delaysMs.set("user", 0).set("first", 0);
     bench.login = login;
-    await askFor(bench, 5_000);
+    await bench.askFor(5_000);
     expect(bench.spare.warnings).toHaveLength(warnings);
   });
 });
