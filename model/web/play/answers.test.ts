@@ -84,7 +84,7 @@ test("A claim that holds because nobody ever leads is not good, as the map says 
 test("A leader that stays refused is found where the map has one, and its run plays", () => {
   const claims = steppingDownClaims(3);
   const names = claims.map(({ name }) => name);
-  const answers = ask("stoller/leader-crash/3", names, "runs");
+  const answers = ask("stoller/leader-crash/3", names, "refusals");
   const { name } = findWorst(answers, claims);
   expect([map["stoller"]!["leader-crash"]!.recovery, findIn(answers.start, name)?.verdict]).toEqual([
     "refused",
@@ -92,7 +92,7 @@ test("A leader that stays refused is found where the map has one, and its run pl
   ]);
   expect(open(findIn(answers.start, name)!.address!)).toMatchObject({ problem: null, claim: name });
   expect(listRecorded(map, fitSetting("stoller", ["leader-crash"], 3)).map(({ claim }) => claim)).toContain(name);
-  const calm = ask("stoller/calm/3", names, "runs");
+  const calm = ask("stoller/calm/3", names, "refusals");
   expect(chooseTone(calm, findWorst(calm, claims).name)).toBe("good");
 });
 

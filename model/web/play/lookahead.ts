@@ -81,7 +81,10 @@ export function* lookAhead(question: Question): Generator<Report> {
 
 /** From the start, the claims keep their witnesses, as in a command. So none holds only because nothing happens. */
 function listClaimsAbout({ about, codes }: Question, { setting, algorithm, simulation }: Game): readonly Claim[] {
-  if (about === "runs") return endlessClaims(setting).filter(isAboutWhatFollows);
+  if (about !== "steps") {
+    const endless = endlessClaims(setting).filter(isAboutWhatFollows);
+    return endless.filter(({ name }) => isSteppingDown(name) === (about === "refusals"));
+  }
   return codes === null && algorithm.isExhibit !== true ? listFiniteClaims(algorithm.model) : simulation.claims;
 }
 

@@ -19,9 +19,10 @@ export interface Question {
  * The subject of a question:
  *
  * - `steps`: the claims about states and steps
- * - `runs`: the claims about infinite runs
+ * - `runs`: the claims about infinite runs, except the following
+ * - `refusals`: that no refused leader stays. Their history variable would make the search for the others larger
  */
-export type Topic = "steps" | "runs";
+export type Topic = "steps" | "runs" | "refusals";
 
 /** The verdict on a claim. */
 export interface Finding {

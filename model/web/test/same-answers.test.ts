@@ -24,7 +24,7 @@ function isRecoveryGood(setting: Setting): boolean {
   const listNames = (claims: typeof refusals): readonly string[] => claims.map(({ name }) => name);
   const ofRecoveries = ask(setting, "runs", listNames(recoveries));
   if (recoveries.some(({ name }) => chooseTone(ofRecoveries, name) !== "good")) return false;
-  const ofRefusals = ask(setting, "runs", listNames(refusals));
+  const ofRefusals = ask(setting, "refusals", listNames(refusals));
   const { name } = findWorst(ofRefusals, refusals);
   // Without epochs, nobody is refused.
   return chooseTone(ofRefusals, name) === "good" || findIn(ofRefusals.start, name)?.notTested !== undefined;

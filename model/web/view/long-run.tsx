@@ -30,14 +30,13 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
   const claims = endlessClaims(game.setting);
   const refusals = claims.filter(({ name }) => isSteppingDown(name));
   const others = claims.filter(({ name }) => !isSteppingDown(name));
-  const asking = { about: "runs", isPaused: isPaused || isHidden, isStartPaused: isHidden } as const;
-  const answers = useAnswers("runs", run, { ...asking, claims: others.map(({ name }) => name) });
-  // These have a history variable, which would make the search for the others larger. A moment of Watch lacks it.
+  const answers = useAnswers("runs", run, { about: "runs", isPaused: isPaused || isHidden, isStartPaused: isHidden });
+  // A moment of Watch does not know which epochs have had a leader.
   const hasPast = answers.isReached;
   const ofRefusals = useAnswers("refusals", run, {
-    ...asking,
-    claims: refusals.map(({ name }) => name),
-    isPaused: asking.isPaused || !hasPast,
+    about: "refusals",
+    isPaused: isPaused || isHidden || !hasPast,
+    isStartPaused: isHidden,
   });
   const refusal = findWorst(ofRefusals, refusals);
   const lines = [...others.map((claim) => [claim, answers] as const), [refusal, ofRefusals] as const];
