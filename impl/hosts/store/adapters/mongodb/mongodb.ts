@@ -148,11 +148,13 @@ class Collection implements BatchStore {
     // Another connection would wait too, so the batch goes on.
     if ((await this.#tryWrite()) === "paused") throw new HostError("store", "MongoDB holds up all writes\nWait.");
     // The batch may wait for a document, so its split must not wait for a login. Until then, the user's client serves.
-    if (!this.#isClosed)
-      this.#spare
-        ?.findRoute()
-        .reconnect()
-        .catch(() => {});
+    void this.#openCopy();
+  }
+
+  /** Settles when a new copy serves, or has failed. */
+  async #openCopy(): Promise<void> {
+    const route = this.#isClosed ? undefined : this.#spare?.findRoute();
+    await route?.reconnect().catch(() => {});
   }
 
   close(): void {
@@ -230,11 +232,7 @@ class Collection implements BatchStore {
       const command = { update: this.#name, updates, writeConcern: { w: "majority", j: true, wtimeout: limitMs } };
       // It may have to open a connection first. So it gets as much more time as another login takes.
       const cancel = hostTime.wait(2 * limitMs, async () => {
-        if (!this.#isClosed)
-          await this.#spare
-            ?.findRoute()
-            .reconnect()
-            .catch(() => {});
+        await this.#openCopy();
         resolve("silent");
       });
       // It goes on after that, so that the client keeps its connection.
