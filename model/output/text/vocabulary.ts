@@ -21,7 +21,7 @@ export const vocabulary = {
   "✓": "holds",
   "✗": "violated",
   "≤": "within bounds, such as on epochs or messages in flight; beyond them it may be worse",
-  "( )": "outside the fault model, so not promised: more of such faults may break a good result",
+  "( )": "outside the fault model, so not promised: further faults of this kind may break a good result",
 } as const;
 
 /** The same in a few words, below a table that must fit a screen. Words that explain themselves are left out. */

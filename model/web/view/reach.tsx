@@ -104,7 +104,7 @@ function Amount({
   claim,
 }: Pick<ReachProps, "run" | "answers"> & { readonly claim: string }): JSX.Element | null {
   const luck = isLuck(answers, claim)
-    ? " The algorithm does not promise this here: more of such faults may break it."
+    ? " The algorithm does not promise this here: further faults of this kind may break it."
     : "";
   const text = `${describeFaults(run.game)}${luck}`;
   return text === "" ? null : <p class="faint">{text}</p>;
