@@ -78,7 +78,10 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     await start(lower).dispatchEvent("click");
     await start(upper).click();
     await upper.contentFrame().getByRole("button", { name: "Stop the leader" }).click();
-    await upper.contentFrame().getByText("Process 5 is stopped").waitFor();
+    await upper
+      .contentFrame()
+      .getByRole("button", { name: /^Process 5 stopped/ })
+      .waitFor();
     expect(await lower.contentFrame().getByRole("heading").textContent()).toBe("Nobody leads.");
     await lower.scrollIntoViewIfNeeded();
     await lower.contentFrame().getByRole("heading", { name: "Process 5 leads." }).waitFor();
