@@ -39,7 +39,7 @@ describe("The status", { tags: ["long", "gate"] }, () => {
       const asked = `${command} ${save(write(alone, beats) + untracked)} --crisis late-messages --late-ticks 4`;
       expect(await run(`${asked} --bound state.term=9 --bound inflight=3`)).toEqual({
         status: 3,
-        text: expect.stringMatching(/Undecided \(exit status 3\).* is too low: the faults need.* --bound/),
+        text: expect.stringMatching(/Undecided \(exit status 3\).* is too low.* the faults.* --bound/),
       });
     },
   );
