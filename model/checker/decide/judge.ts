@@ -10,6 +10,7 @@
 import type { Exploration, Verdict } from "../explore/result.ts";
 import { findLack } from "../explore/tested.ts";
 import { findResembling, readKeys } from "../semantics/known-keys.ts";
+import { hazards } from "../semantics/scenario.ts";
 import { InputError, shown } from "../util/errors.ts";
 import type { Decision } from "./decision.ts";
 import { type ClaimResult, hasOtherBounds } from "./evidence.ts";
@@ -22,6 +23,8 @@ export interface Policy {
   readonly demanded?: readonly string[];
   /** The names of claims that are open if they were not tested. Others pass then, unless their witness counts. */
   readonly mustBeTested?: readonly string[];
+  /** Whether a scenario without faults is no pass, since the caller expects faults. */
+  readonly needsFaults?: boolean;
   /** Whether an unfinished search passes if it has found no violation, as with `--smoke`. */
   readonly isSmoke?: boolean;
 }
@@ -64,6 +67,7 @@ type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decis
  * - `not tested`: a claim that must be tested was not
  * - `nothing tested`: no claim that counts was tested
  * - `unfinished`: a limit has ended the search
+ * - `no faults`: the policy needs faults, and the scenario has none
  */
 export type Reason =
   | "interrupted"
@@ -75,7 +79,8 @@ export type Reason =
   | "requests"
   | "not tested"
   | "nothing tested"
-  | "unfinished";
+  | "unfinished"
+  | "no faults";
 
 /** What {@link Policy.isSmoke} accepts. */
 const acceptedBySmoke: readonly Reason[] = ["undecided", "chosen bounds", "not tested", "unfinished"];
@@ -110,9 +115,15 @@ export interface Judgement<T extends Judged = Verdict> {
  * ```
  */
 export function judge<T extends Judged>(result: Result<T>, policy: Policy = {}): Judgement<T> {
-  const unknown = readKeys(policy, ["countsUnclaimed", "demanded", "mustBeTested", "isSmoke"], "the policy");
+  const unknown = readKeys(
+    policy,
+    ["countsUnclaimed", "demanded", "mustBeTested", "needsFaults", "isSmoke"],
+    "the policy",
+  );
   const { demanded = [], mustBeTested = [], isSmoke = false } = policy;
-  const odd = (["countsUnclaimed", "isSmoke"] as const).find((key) => policy[key] && policy[key] !== true);
+  const odd = (["countsUnclaimed", "needsFaults", "isSmoke"] as const).find(
+    (key) => policy[key] && policy[key] !== true,
+  );
   if (odd !== undefined)
     throw new InputError("options", `${odd} of the policy is ${shown(policy[odd])}\n  Give true or false.`);
   const absent = [...new Set([demanded, mustBeTested].flatMap((names) => listAbsent(names, result.verdicts)))];
@@ -126,7 +137,7 @@ export function judge<T extends Judged>(result: Result<T>, policy: Policy = {}):
   const isMissed = (one: T): boolean =>
     one.verdict !== "violated" && findLack(one) !== undefined && mustBeTested.includes(one.claim);
   const open = counted.filter((one) => one.verdict === "undecided" || mayLoop(one) || isMissed(one));
-  const found = listReasons(result, counted, counted.some(isMissed));
+  const found = listReasons(result, counted, counted.some(isMissed), policy);
   const left = found.filter((reason) => !(isSmoke && acceptedBySmoke.includes(reason)));
   const reasons = absent.length > 0 ? [...new Set([...left, "undecided" as const])] : left;
   const outcome = failed.length > 0 ? "failed" : reasons.length > 0 ? "open" : "passed";
@@ -161,7 +172,12 @@ export function testsPromise({ verdicts }: Result<Judged>): boolean {
 }
 
 /** @param counted - the verdicts that count */
-function listReasons(result: Result<Judged>, counted: readonly Judged[], isOneMissed: boolean): readonly Reason[] {
+function listReasons(
+  result: Result<Judged>,
+  counted: readonly Judged[],
+  isOneMissed: boolean,
+  { needsFaults = false }: Policy,
+): readonly Reason[] {
   const holding = counted.filter(
     (one) => one.kind !== "sometimes" && one.verdict.startsWith("holds") && findLack(one) === undefined,
   );
@@ -182,6 +198,7 @@ function listReasons(result: Result<Judged>, counted: readonly Judged[], isOneMi
     "not tested": isOneMissed,
     "nothing tested": !counted.some(isTested),
     unfinished: !isFinished(result) && result.stopped !== "interrupted",
+    "no faults": needsFaults && (result.scenario === undefined || hazards(result.scenario).length === 0),
   };
   return (Object.keys(all) as Reason[]).filter((reason) => all[reason]);
 }

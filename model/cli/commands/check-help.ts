@@ -5,7 +5,7 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
   description: [
     "Checks all that a protocol promises: each claim under the faults of its premises. It shows a run that breaks a promise, or says what the pass covers. Ctrl-C shows what was found so far.",
     "Every election in a file also promises that epochs tell its leaders apart if nothing fails, and that one leader stays after transient faults. To promise less, give it these claims with other premises.",
-    "With --crisis, a fault option, --recovers or an option that names a search, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none.",
+    "With --crisis or a fault option, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none. --recovers and the options that choose a search apply to one scenario, and pass only if you name it.",
     "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
     "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. The scenario of its page is searched, too. Bounds that you give stay as they are.",
     "Without --requests, a few of the model's requests are tried. If the states of a single scenario grow without end, the search names the bound within which it ended.",
@@ -44,14 +44,20 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
       "Your own protocol, on a network that may lose one message.",
     ],
     ["interregnum check raft --losses 1 --relative-epochs", "All terms, without a bound."],
-    ["interregnum check raft --nodes 4 --symmetry", "Four processes, with fewer states to explore."],
+    ["interregnum check raft --crisis calm --nodes 4 --symmetry", "Four processes, with fewer states to explore."],
     [
       "interregnum check raft --crisis crash-and-return --saturation 2 --recovers",
       "Does it recover, even if the difference between terms grows without end?",
     ],
-    ["interregnum check raft --nodes 4 --symmetry --relative-epochs --requests 0", "Four processes, in all terms."],
+    [
+      "interregnum check raft --crisis calm --nodes 4 --symmetry --relative-epochs --requests 0",
+      "Four processes, in all terms.",
+    ],
     ["interregnum check bully --crisis slow-network --recovers", "Does one process lead again after the last fault?"],
-    ["interregnum check raft --reduction", "Fewer states: only one order of messages whose order has no effect."],
+    [
+      "interregnum check raft --crisis calm --reduction",
+      "Fewer states: only one order of messages whose order has no effect.",
+    ],
     [
       "interregnum check raft --nodes 7 --losses 3 --strategy walk --walks 50",
       "Random walks, since seven processes have too many states.",

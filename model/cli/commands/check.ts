@@ -56,7 +56,7 @@ import { fairnessFor } from "../options/fairness.ts";
 import { limitsFrom, mostMemory } from "../options/limits.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import { asksPromises } from "../options/promises.ts";
+import { asksPromises, findNarrowingOption } from "../options/promises.ts";
 import { resumeOrRestart, type Search } from "../options/restart.ts";
 import { changesFrom, checkedScenario, crisisOf, scenarioFrom, tickOptions } from "../options/scenario.ts";
 import { strategyFrom } from "../options/strategy.ts";
@@ -305,6 +305,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     isNamed: given.claim.length > 0 || given.recovers,
     mustBeTested: given.claim.length === 0 && missingFault === undefined ? [] : claims.filter(hasVerdict),
     missingFault,
+    narrowedBy: findNarrowingOption(typed),
     proved: given.json ? [] : await listProved(asked, result),
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
     wasWarned: endless.isGiven,

@@ -18,7 +18,7 @@ import { describeSkipped } from "./verdicts.ts";
 function describeTest(
   verdict: ClaimResult,
   decision: Decision,
-  { isNamed = false }: Advice,
+  { isNamed = false, narrowedBy }: Advice,
 ): { readonly failed?: string; readonly skipped?: string } {
   const { verdict: name, steps, kind, failed, notTested } = verdict;
   if (notTested !== undefined) return { skipped: `not tested: ${reasonInWords(notTested)}` };
@@ -28,7 +28,9 @@ function describeTest(
   const alone = { ...decision, verdicts: [verdict] };
   if (name.startsWith("holds")) {
     // The other reasons are about the whole check.
-    const reason = judgeCheck(alone).reasons?.find((one) => one !== "nothing tested" && one !== "unfinished");
+    const reason = judgeCheck(alone, { narrowedBy }).reasons?.find(
+      (one) => one !== "nothing tested" && one !== "unfinished",
+    );
     return reason === undefined ? {} : { skipped: `undecided: ${reasonsInWords[reason]}` };
   }
   if (judge(alone, { countsUnclaimed: isNamed }).outcome !== "failed") {

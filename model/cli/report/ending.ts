@@ -7,7 +7,7 @@ import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
 import { quoted } from "../../output/text/shell.ts";
 import { plainName, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
-import { asksPromises } from "../options/promises.ts";
+import { namesScenario } from "../options/promises.ts";
 import { settingOptions } from "../options/scenario.ts";
 import { isStuck } from "./alarms.ts";
 import { listLimits } from "./limits.ts";
@@ -76,8 +76,7 @@ function suggestNext(result: Decision, advice: Advice, call: Call): NextStep {
   const { subject, options } = call;
   const typed = (isKept: (name: string) => boolean): readonly string[] => repeatOptions(call, isKept);
   const repeat = (isKept: (name: string) => boolean): readonly string[] => {
-    // Without the option that has named its scenario, the command would ask for all promises.
-    const calm = asksPromises(options.filter(([name]) => isKept(name))) ? ["--crisis", "calm"] : [];
+    const calm = namesScenario(options.filter(([name]) => isKept(name))) ? [] : ["--crisis", "calm"];
     return ["check", subject, ...calm, ...typed(isKept)];
   };
   const again = repeat((name) => !notRepeated.split(" ").includes(name));
@@ -95,6 +94,8 @@ function suggestNext(result: Decision, advice: Advice, call: Call): NextStep {
   if (isStuck(result, advice) && !options.some(([name]) => name === "recovers"))
     return ["see a run that stays without a leader", [...again, "--recovers"]];
   const { reasons = [] } = judgeCheck(result, advice);
+  if (reasons.length === 1 && reasons[0] === "no faults")
+    return ["try all promised faults", ["check", subject, ...typed((name) => ["nodes", "set"].includes(name))]];
   if (reasons.length === 1 && reasons[0] === "requests")
     return ["give the runs with a request a search of their own", [...repeat(isNotCheckpoint), "--requests", "1"]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);

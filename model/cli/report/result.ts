@@ -94,7 +94,7 @@ function describeVerdicts(result: Decision, advice: Advice): string {
 }
 
 /** Why the result is no pass, and the option that helps. Nothing if the count of the claims or the scope says it. */
-function explainReason(reason: Reason, result: Decision, { missingFault }: Advice): readonly string[] {
+function explainReason(reason: Reason, result: Decision, { missingFault, narrowedBy }: Advice): readonly string[] {
   switch (reason) {
     case "interrupted":
       return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
@@ -114,6 +114,10 @@ function explainReason(reason: Reason, result: Decision, { missingFault }: Advic
         : [`The crisis was not tried, since ${describeMissingFault(missingFault)}.`];
     case "nothing tested":
       return missingFault === undefined ? ["A pass needs a tested claim: add one, or choose another --crisis."] : [];
+    case "no faults":
+      return [
+        `No fault was tried, since ${narrowedBy} applies to a single scenario. Name one with --crisis, or add --crisis calm if you want no faults.`,
+      ];
     default:
       return [];
   }

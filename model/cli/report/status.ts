@@ -8,11 +8,14 @@ import type { Advice } from "./summary.ts";
 export const exitStatuses: Readonly<Record<Judgement["outcome"], ExitStatus>> = { passed: 0, failed: 1, open: 3 };
 
 /** The options of `check` that change its status. */
-type Asked = Pick<Advice, "isSmoke" | "mustBeTested">;
+type Asked = Pick<Advice, "isSmoke" | "mustBeTested" | "narrowedBy">;
 
 /** The judgement of `check`, which also counts a claim outside its premises. */
-export function judgeCheck(result: Decision, { isSmoke = false, mustBeTested = [] }: Asked = {}): Judgement {
-  return judge(result, { countsUnclaimed: true, mustBeTested, isSmoke });
+export function judgeCheck(
+  result: Decision,
+  { isSmoke = false, mustBeTested = [], narrowedBy }: Asked = {},
+): Judgement {
+  return judge(result, { countsUnclaimed: true, mustBeTested, needsFaults: narrowedBy !== undefined, isSmoke });
 }
 
 /** The exit status of `check`. */

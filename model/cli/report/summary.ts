@@ -46,6 +46,8 @@ export interface Advice {
   readonly hasEpochs?: boolean;
   /** Set if the options have removed the fault of the crisis that was named. */
   readonly missingFault?: MissingFault | undefined;
+  /** The option that has limited the check to the runs without faults, if the call names no scenario. */
+  readonly narrowedBy?: string | undefined;
   /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
   readonly full?: "heap" | "process" | undefined;
   /** Whether the user has set a limit on states, or chosen the search; `true` by default. */

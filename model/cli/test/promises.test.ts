@@ -72,9 +72,30 @@ describe("Every election promises", () => {
     for (const options of [
       ["--crisis", "calm"],
       ["--crashes", "1"],
-      ["--strategy", "breadth"],
+      ["--crisis", "calm", "--strategy", "breadth"],
     ])
       expect((await run("check", writeMonarchy(ownClaim), ...options)).status).toBe(0);
+  });
+});
+
+describe("An option that applies to one scenario, in a call that names none,", () => {
+  test.each([["--recovers"], ["--reduction"], ["--profile"], ["--strategy", "depth", "--smoke"]])(
+    "does not turn a failed check into a pass: %s",
+    async (option, ...rest) => {
+      const { status, text } = await run("check", writeMonarchy(ownClaim), option, ...rest);
+      expect(status).toBe(3);
+      expect(text).toContain(`No fault was tried, since ${option} applies to a single scenario.`);
+      expect(text).toMatch(/Next, try all promised faults: npx interregnum check \S+ $/);
+    },
+  );
+
+  test("gives no passed test in a JUnit file", async () => {
+    await run("check", writeMonarchy(ownClaim), "--reduction", "--junit", "narrowed.xml");
+    expect(readFileSync(join(directory, "narrowed.xml"), "utf8")).toContain("undecided: no fault was tried");
+  });
+
+  test("still finds a violation without faults", async () => {
+    expect((await run("check", writeSingleVote(1, "atMostOneLeads()"), "--reduction")).status).toBe(1);
   });
 });
 

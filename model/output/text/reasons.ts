@@ -13,4 +13,5 @@ export const reasonsInWords: Readonly<Record<Reason, string>> = {
   "not tested": "a named claim was not tested",
   "nothing tested": "no claim was tested",
   unfinished: "the search is unfinished",
+  "no faults": "no fault was tried",
 };
