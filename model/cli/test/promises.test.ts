@@ -95,7 +95,7 @@ describe("An option that applies to one scenario, in a call that names none,", (
   });
 
   test("still finds a violation without faults", async () => {
-    expect((await run("check", writeSingleVote(1, "atMostOneLeads()"), "--reduction")).status).toBe(1);
+    expect((await run("check", writeSingleVote(1, "atMostOneLeads()"), "--profile")).status).toBe(1);
   });
 });
 
