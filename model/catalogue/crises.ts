@@ -165,9 +165,24 @@ export function findOpenFault(
 function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
   // The checker refuses more processes, and the list of their pairs could fill the memory first.
   if (!hazards.includes("missing link") || nodes > mostNodes) return {};
+  return { links: linksWithout(usualMissingLink, nodes) };
+}
+
+const usualMissingLink: Link = [2, 3];
+
+/** The working links for each pair of processes that can lack its link, from the usual pair on. */
+export function listMissingLinks(nodes: number): readonly (readonly Link[])[] {
+  const others = listPairs(nodes).filter((pair) => `${pair}` !== `${usualMissingLink}`);
+  return [usualMissingLink, ...others].map((pair) => linksWithout(pair, nodes));
+}
+
+function linksWithout(missing: Link, nodes: number): readonly Link[] {
+  return bothWays(listPairs(nodes).filter((pair) => `${pair}` !== `${missing}`));
+}
+
+function listPairs(nodes: number): readonly Link[] {
   const all = Array.from({ length: nodes }, (_, i) => i + 1);
-  const pairs = all.flatMap((one) => all.slice(one).map((other): Link => [one, other]));
-  return { links: bothWays(pairs.filter((pair) => `${pair}` !== "2,3")) };
+  return all.flatMap((one) => all.slice(one).map((other): Link => [one, other]));
 }
 
 /** What a slow network can do by delaying and losing messages, and by timers that run out at any moment. */

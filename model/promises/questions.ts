@@ -9,7 +9,7 @@
 import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import { type Crisis, calm, crises, include, missingLink, slowNetwork, tornStep } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { findOpenFault, furtherCrises, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { findOpenFault, furtherCrises, listCrises, listMissingLinks, scenarioOf } from "../catalogue/crises.ts";
 import { type OpenFault, tickBudgets } from "../checker/decide/index.ts";
 import { circumstances, type Scenario } from "../checker/index.ts";
 import { canonical } from "../checker/util/canonical-json.ts";
@@ -28,6 +28,8 @@ export interface Setting {
   readonly nodes?: number | undefined;
   /** Unless it is set, a few requests are tried. */
   readonly requests?: number | undefined;
+  /** The names of those claims of the model that its author has not written. */
+  readonly implied?: readonly string[];
 }
 
 /** Some claims, and one fault under which they are promised. */
@@ -51,7 +53,7 @@ export function listQuestions(setting: Setting): readonly Question[] {
     questions.set(key, { ...place, claims: [...others, claim] });
   };
   const { model } = setting;
-  const faults = orderFaults(model).map((crisis) => listForms(crisis, setting));
+  const faults = orderFaults(model).flatMap((crisis) => listPlacements(crisis, setting));
   for (const forms of faults) {
     for (const claim of model.claims.filter(({ kind }) => kind !== "sometimes")) {
       const fitting = forms.filter(({ scenario }) => !isLiveness(claim) || scenario.network !== "duplicating");
@@ -113,6 +115,15 @@ function refuseWidePremise({ name }: Claim, premise: Crisis): void {
 /** A slow network comes early: most claims that get no yes fail there, and then deserve a long hunt. */
 function orderFaults(model: Model): readonly Crisis[] {
   return [...new Set([calm, slowNetwork, ...listCrises(model)])];
+}
+
+/** The forms of a fault in each of its places. Processes need not be alike, so any link may be the missing one. */
+function listPlacements(crisis: Crisis, setting: Setting): readonly (readonly Place[])[] {
+  const forms = listForms(crisis, setting);
+  if (crisis !== missingLink) return [forms];
+  return forms.flatMap((place) =>
+    listMissingLinks(place.scenario.nodes).map((links) => [{ ...place, scenario: { ...place.scenario, links } }]),
+  );
 }
 
 /** The usual scenario of a fault, followed by milder ones for narrow premises. It leaves out the impossible ones. */

@@ -47,6 +47,8 @@ export interface RandomRuns {
 export interface PromiseDecision extends Decision {
   readonly promises: readonly FaultResult[];
   readonly randomRuns: RandomRuns;
+  /** The names of the claims that the model promises without having them. */
+  readonly implied: readonly string[];
 }
 
 /** All that was asked and found. */
@@ -69,12 +71,12 @@ export function isOpenIn(decision: Decision, name: string): boolean {
 }
 
 export function summarise(setting: Setting, found: Found): PromiseDecision {
-  const { model, parameters, bounds, nodes = calmScenario.nodes, requests = 0 } = setting;
+  const { model, parameters, bounds, nodes = calmScenario.nodes, requests = 0, implied = [] } = setting;
   const { answers, hunts, randomRuns, isInterrupted } = found;
   const decisions = [...new Set([...hunts, ...answers.map(({ decision }) => decision)])];
   const promises = listResults(found);
   const unused = [...new Set(decisions.flatMap((one) => one.unused ?? []))];
-  const common = { promises, randomRuns, ...(unused.length > 0 && { unused }) };
+  const common = { promises, randomRuns, implied, ...(unused.length > 0 && { unused }) };
   const broken = decisions.find((one) => judge(one).outcome === "failed");
   if (broken !== undefined) return { ...describeFailure(broken), ...common };
 
@@ -135,7 +137,10 @@ function describeFailure(decision: Decision): Decision {
 function listResults({ questions, answers }: Found): readonly FaultResult[] {
   return questions.flatMap(({ crisis, scenario, claims }) =>
     claims.map(({ name: claim }): FaultResult => {
-      const answer = answers.find((one) => one.question.crisis === crisis && one.claims.includes(claim));
+      const answer = answers.find(
+        ({ question, claims }) =>
+          question.crisis === crisis && question.scenario.links === scenario.links && claims.includes(claim),
+      );
       if (answer === undefined) return { claim, crisis, scenario, verdict: "not searched" };
       const { verdict, evidence } = readResult(answer.decision, claim);
       const isOpen = verdict !== "violated" && isOpenIn(answer.decision, claim);

@@ -23,7 +23,8 @@ export interface CheckAllStatesOptions extends ModelOptions {
   /** The number of processes, at most 16. In practice, a search ends for 3 to 5. @defaultValue 3 */
   readonly nodes?: number;
   /**
-   * The fields of a scenario, such as `{ crashes: 1, network: "unordered" }`.
+   * The fields of a scenario, such as `{ crashes: 1, network: "unordered" }`. Only the claims that you
+   * have written are then checked, and no implied ones.
    * @defaultValue for a file, all promised faults; for a model, none
    */
   readonly faults?: Faults;

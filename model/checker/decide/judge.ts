@@ -52,7 +52,10 @@ export type Judged = Pick<
  * @inline
  */
 type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decision, "stopped"> &
-  Partial<Pick<Decision, "scenario" | "boundWithoutRoom" | "boundsWithoutFailover">>;
+  Partial<Pick<Decision, "scenario" | "boundWithoutRoom" | "boundsWithoutFailover">> & {
+    /** The names of the claims that a plain `check` has added to those of the model. */
+    readonly implied?: readonly string[];
+  };
 
 /**
  * Why a result without a violation is no pass.
@@ -65,7 +68,7 @@ type Result<T extends Judged> = { readonly verdicts: readonly T[] } & Pick<Decis
  * - `no failover`: the bounds are too low for a second election
  * - `requests`: a claim holds without requests, and the runs with requests were not decided
  * - `not tested`: a claim that must be tested was not
- * - `nothing tested`: no claim that counts was tested
+ * - `nothing tested`: no claim that counts was tested. Implied claims cannot make up for written ones
  * - `unfinished`: a limit has ended the search
  * - `no faults`: the policy needs faults, and the scenario has none
  */
@@ -187,6 +190,7 @@ function listReasons(
     ({ evidence, ...one }) => !(evidence && result.scenario && hasOtherBounds({ ...one, evidence }, result.scenario)),
   );
   const hasBounds = Object.keys(result.scenario?.bounds ?? {}).length > 0;
+  const written = counted.filter((one) => one.witnessOf === undefined && !result.implied?.includes(one.claim));
   const all: Readonly<Record<Reason, boolean>> = {
     interrupted: result.stopped === "interrupted",
     "may loop": counted.some(mayLoop),
@@ -196,7 +200,7 @@ function listReasons(
     "no failover": restsOnScenario && result.boundsWithoutFailover !== undefined,
     requests: holding.some((one) => isOpenWithRequests(one, hasBounds)),
     "not tested": isOneMissed,
-    "nothing tested": !counted.some(isTested),
+    "nothing tested": !(written.length > 0 ? written : counted).some(isTested),
     unfinished: !isFinished(result) && result.stopped !== "interrupted",
     "no faults": needsFaults && (result.scenario === undefined || hazards(result.scenario).length === 0),
   };

@@ -70,7 +70,7 @@ export async function checkPromises(
     const isTrusted = isBuiltIn && Object.keys(given.set).length === 0;
     const model = isTrusted ? sharingChecks(watchedModel) : sharingChecks(watchedModel, new WeakMap());
     const search = decidingPromises(
-      { ...plain, model },
+      { ...plain, model, implied: implied.map(({ name }) => name) },
       {
         ...limits,
         signal,
@@ -83,9 +83,9 @@ export async function checkPromises(
         },
       },
     );
-    return { subject, implied, result: await watched(search, terminal, watching) };
+    return { subject, elects, result: await watched(search, terminal, watching) };
   };
-  const { subject, implied, result } = await terminal
+  const { subject, elects, result } = await terminal
     .interruptible(decide, isBuiltIn ? undefined : (given["max-call"] ?? 10))
     .catch((error: unknown) => {
       throw explainFailure(error, outputs, parameters);
@@ -100,7 +100,7 @@ export async function checkPromises(
     hasNotes: given.notes,
     isSmoke: given.smoke,
     mustBeTested: given.claim.length === 0 ? [] : result.verdicts.map(({ claim }) => claim),
-    implied: implied.map(({ name }) => name),
+    isLeaderless: !isBuiltIn && !elects,
     nodes: scenario.nodes,
   };
   const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };
@@ -108,7 +108,7 @@ export async function checkPromises(
   writeOutputs({ ...outputs, subject }, { result }, () =>
     terminal.out(
       given.json
-        ? JSON.stringify({ ...result, implied: told.implied, seconds }, null, 2)
+        ? JSON.stringify({ ...result, seconds }, null, 2)
         : reportPromises(result, told, call, { ...terminal, ...form }),
     ),
   );

@@ -4,7 +4,7 @@ import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
-import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
+import { checkModel, InputError } from "../../checker/index.ts";
 import { findForeign } from "../../checker/semantics/foreign.ts";
 import { findResembling, isSlipInModel, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
@@ -13,6 +13,7 @@ import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
 import type { Exports } from "./compile.ts";
 import { isAsImported, mayImport } from "./imported-files.ts";
+import { listLostClaims } from "./lost-claims.ts";
 import { offeredImports } from "./own-package.ts";
 
 /** Whether an argument is a path, and not the name of an algorithm. */
@@ -83,24 +84,16 @@ export interface Loaded {
   readonly proof?: unknown;
 }
 
-/** @throws InputError for an export that misses the name of a part by one letter */
+/** @throws InputError for an export that misses the name of a part by one letter, and for a misplaced claim */
 function listUnusedExports(exports: Exports, model: Model, path: string): readonly string[] {
   const { default: main } = exports;
   const isBeside = (name: string): boolean =>
     isObject(main) && "protocol" in main && name in exports && main[name] === undefined;
-  const names = withWitnesses(model.claims).map(({ name }) => name);
-  const isLost = (value: unknown): boolean =>
-    isObject(value) && typeof value["holds"] === "function" && !names.includes(value["name"] as string);
   return [
     ...optionalParts
       .filter(isBeside)
       .map((name) => `The export ${name} stands beside the default export: move it into the model.`),
-    ...Object.keys(exports)
-      .filter((name) => isLost(exports[name]))
-      .map((name) => `The exported claim ${name} is not among the claims of the model.`),
-    ...Object.entries(exports)
-      .filter(([, value]) => Array.isArray(value) && value.some(isLost))
-      .map(([name]) => `The exported list ${name} has claims that are not among those of the model.`),
+    ...listLostClaims(exports, model, path),
     ...Object.keys(exports).flatMap((name) => {
       const lacking = isObject(main) && "protocol" in main ? [] : optionalParts.filter((part) => !(part in exports));
       const meant = findResembling(name, lacking);

@@ -7,6 +7,7 @@ import type { ClaimResult, Reason, Scenario } from "../../checker/index.ts";
 import { hazards, nameHazards } from "../../checker/semantics/scenario.ts";
 import { listClaimArguments } from "../../output/text/claim-names.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
+import { linksAsTyped } from "../../output/text/links.ts";
 import { nameFaultsOfRun, writeMilderClaim } from "../../output/text/needed-faults.ts";
 import { capitalize, counted, listed, plainName } from "../../output/text/words.ts";
 import { isCombination } from "../../promises/questions.ts";
@@ -31,8 +32,8 @@ import { nameOf } from "./verdicts.ts";
 
 /** What the report needs beside the decision. */
 export interface AboutPromises extends Told {
-  /** The names of the claims that the model promises without having them. */
-  readonly implied: readonly string[];
+  /** Whether the model is a user's, and no election. */
+  readonly isLeaderless: boolean;
   /** The number of processes for which a claim needs a yes. */
   readonly nodes: number;
 }
@@ -48,7 +49,8 @@ export function describePromises(result: PromiseDecision, told: AboutPromises, p
         ? describePass(result)
         : describeOpen(open.map(nameOf), reasons, result, told);
   const notes = outcome === "failed" ? describeIsolation([result]) : describePause([result]);
-  return [`${label} ${first}`, ...rest, ...notes, ...describeDeclarations([result])];
+  const leaders = outcome === "passed" && told.isLeaderless ? ["No process ever leads, so it is no election."] : [];
+  return [`${label} ${first}`, ...rest, ...leaders, ...notes, ...describeDeclarations([result])];
 }
 
 function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: AboutPromises): readonly string[] {
@@ -68,7 +70,7 @@ function describeFailure(verdict: ClaimResult, result: PromiseDecision, told: Ab
     `${name} is violated ${where}${what === undefined ? "" : `: ${what}`}.`,
     ...describeOtherParameters(result),
     ...suggestSize(scenario, told),
-    ...suggestPremises(verdict, told),
+    ...suggestPremises(verdict, result),
   ];
 }
 
@@ -98,7 +100,7 @@ const twoLeaders = "two processes can lead, and no epoch tells them apart (a spl
 /** The line that withdraws a promise which the user may not have meant. */
 function suggestPremises(
   { claim, under, trace, evidence }: ClaimResult,
-  { implied }: AboutPromises,
+  { implied }: PromiseDecision,
 ): readonly string[] {
   const isImplied = implied.includes(claim);
   const isDefault = claim === oneLeadsForGood().name && under.some(({ name }) => name === transientFaults.name);
@@ -191,7 +193,7 @@ function explainReason(
       const lines = looping.flatMap((one) =>
         suggestPremises(
           { ...one, trace: one.longWalk!.trace, evidence: { ...one.evidence, scenario: one.longWalk!.scenario } },
-          told,
+          result,
         ),
       );
       const sizes = looping.flatMap(({ longWalk }) => suggestSize(longWalk!.scenario, told));
@@ -213,7 +215,7 @@ function explainReason(
     case "not tested":
       return ["A claim that --claim names must be tested."];
     case "nothing tested":
-      return hasOpenClaim ? [] : ["A pass needs a claim that is promised and tested."];
+      return hasOpenClaim ? [] : ["A pass needs a claim of the model that is promised and tested."];
     default:
       return [];
   }
@@ -257,6 +259,7 @@ export function suggestNextStep(result: PromiseDecision, told: AboutPromises, ca
 }
 
 /** The options of `check` for the scenario of a question. */
-function nameScenario({ crisis, scenario: { nodes } }: FaultResult, told: AboutPromises): readonly string[] {
+function nameScenario({ crisis, scenario: { nodes, links } }: FaultResult, told: AboutPromises): readonly string[] {
+  if (links !== null) return ["--links", linksAsTyped(links)];
   return nodes > told.nodes ? ["--crisis", calm.name, "--nodes", String(nodes)] : ["--crisis", plainName(crisis)];
 }

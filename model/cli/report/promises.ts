@@ -24,7 +24,7 @@ export function reportPromises(result: PromiseDecision, told: AboutPromises, cal
   return [
     ...hanging(`${paint("bold", printable(result.algorithm))}  `, `${printable(told.title)}: ${subject}`, width),
     "",
-    ...verdictLines(markOpen(result), { ...told, hasNotes: false }, page, (one) => describePromise(one, result, told)),
+    ...verdictLines(markOpen(result), { ...told, hasNotes: false }, page, (one) => describePromise(one, result)),
     ...(told.hasNotes === true ? [...questionLines(result, page), ...fairnessLines(result, page)] : []),
     ...tracesLines(result, told, page),
     ...longRunLines(result, told, page),
@@ -42,11 +42,13 @@ function markOpen(result: PromiseDecision): PromiseDecision {
 }
 
 /** The verdict on a claim, and the faults under which it has it. */
-function describePromise(verdict: Verdict, { promises, verdicts }: PromiseDecision, told: AboutPromises): string {
+function describePromise(verdict: Verdict, { promises, verdicts, implied }: PromiseDecision): string {
   const { claim, notTested, longWalk, longRun } = verdict;
   if (notTested !== undefined) return `not tested: ${reasonInWords(notTested, verdicts)}`;
   const results = promises.filter((one) => one.claim === claim);
-  const holding = results.filter((one) => one.verdict.startsWith("holds"));
+  const holding = results.filter(({ crisis }) =>
+    results.every((one) => one.crisis !== crisis || one.verdict.startsWith("holds")),
+  );
   const open = results.filter((one) => one.verdict === "undecided");
   const describeOpen = (): readonly string[] => [
     (longWalk ?? longRun) ? "may loop" : open.length > 0 ? `undecided ${nameFaults(open)}` : "undecided",
@@ -59,18 +61,18 @@ function describePromise(verdict: Verdict, { promises, verdicts }: PromiseDecisi
       : isWhole
         ? [`${outcomeOf(verdict)} ${nameFaults(holding)}`]
         : describeOpen();
-  return [...parts, ...(told.implied.includes(claim) ? ["implied"] : [])].join("; ");
+  return [...parts, ...(implied.includes(claim) ? ["implied"] : [])].join("; ");
 }
 
 /** Such as `under lost message and partition`. A yes for all faults at once has a sentence of its own. */
 function nameFaults(results: readonly FaultResult[]): string {
   const faults = results.filter(({ crisis }) => crisis !== calm.name);
   if (faults.length === 0) return "without faults";
-  const kinds = faults.filter(({ crisis }) => !isCombination(crisis));
+  const names = [...new Set(faults.map(({ crisis }) => printable(crisis)))];
+  const kinds = names.filter((name) => !isCombination(name));
   if (kinds.length > 8 && faults.every(({ verdict }) => verdict.startsWith("holds")))
     return `under ${kinds.length} kinds of fault`;
   const hasCalm = faults.length < results.length && results[0]!.verdict === "undecided";
-  const names = faults.map(({ crisis }) => printable(crisis));
   // Commas join them, since a name may have an “and”.
   return `${hasCalm ? "without faults, and " : ""}under ${names.length === 2 ? listed(names) : names.join(", ")}`;
 }

@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { patched } from "../../museum/patch.ts";
 import type { PromiseDecision } from "../../promises/summary.ts";
+import { checkAllStates } from "../../testing/index.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
 import { writeDetector, writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
 import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
@@ -26,7 +27,7 @@ async function run(command: string, source: string, ...options: string[]): Promi
   return { status, text: `${out} ${err}`.replaceAll(/\s+/g, " ") };
 }
 
-type Result = Checked & PromiseDecision & { readonly implied: readonly string[] };
+type Result = Checked & PromiseDecision;
 
 async function decide(source: string, ...options: string[]): Promise<Result> {
   return (await recordedAsJson(["check", save(source), ...options], { directory })) as Result;
@@ -99,7 +100,72 @@ describe("An option that applies to one scenario, in a call that names none,", (
   });
 });
 
-test("A model without leaders is an election only if it has no claims of its own", async () => {
+test("A model whose leadership reads its state is an election, although nobody ever leads", async () => {
+  const reading = "leadership: (_, state) => ({ leader: state?.isLeader ? 1 : null })";
+  const result = await decide(writeMonarchy(ownClaim).replace("leadership: () => ({ leader: 1 })", reading));
+  expect([result.status, result.byClaim[recovery]?.verdict]).toEqual([1, "violated"]);
+});
+
+test("Implied claims give no pass if no written claim was tested", async () => {
+  const source = writeMonarchy("oneLeaderPerEpoch(), oneLeadsForGood([])");
+  const { status, text } = await run("check", source);
+  expect(status).toBe(3);
+  expect(text).toContain("not tested: it needs a leadership with an epoch");
+  const inTest = checkAllStates(join(directory, save(source)));
+  await expect(inTest).rejects.toMatchObject({ code: "testing-undecided" });
+});
+
+test("A pass of matrix --safe says that it has left out recovery", async () => {
+  const { status, text } = await run("matrix", writeMonarchy(ownClaim), "--crisis", "leader-crash", "--safe");
+  expect(status).toBe(0);
+  expect(text).toContain("Its promise to recover was left out by --safe.");
+});
+
+test("A claim under a missing link is asked for each link", async () => {
+  // Process 2 takes over if it hears no heartbeat of process 1. So only the link between these two matters.
+  const source = `import { atMostOneLeads, missingLink, oneLeadsForGood, send, setTimer } from "interregnum";
+export const claims = [atMostOneLeads([missingLink]), oneLeadsForGood([])];
+export const protocol = {
+  name: "standby",
+  init: ({ self }) => self === 1,
+  durable: () => null,
+  leadership: ({ self }, leads) => ({ leader: leads ? self : null }),
+  timers: () => ({ beat: 1, patience: 3 }),
+  step: ({ self }, leads, { type }) => {
+    if (self === 1) return [leads, send(2, "beat"), setTimer("beat")];
+    if (self > 2) return [leads];
+    return type === "timeout" ? [true] : [leads, setTimer("patience")];
+  },
+};`;
+  expect((await run("check", source, "--crisis", "missing-link")).status).toBe(0);
+  const { status, text } = await run("check", source);
+  expect(status).toBe(1);
+  expect(text).toContain("“at most one leads” is violated under missing link.");
+});
+
+describe("A claim outside the list of the model", () => {
+  const lost = `always("lost", () => false)`;
+
+  test.each([
+    ["the key claims of the protocol", writeMonarchy("").replace("protocol: {", `protocol: { claims: [${lost}],`)],
+    ["the key liveness of the model", writeMonarchy(ownClaim).replace("protocol: {", `liveness: ${lost}, protocol: {`)],
+    ["the export properties", `${writeMonarchy("")} export const properties = [${lost}];`],
+  ])("is refused in %s", async (place, source) => {
+    const { status, text } = await run("check", source);
+    expect(status).toBe(2);
+    expect(text).toContain(`${place} has a claim that would not be checked [key-unknown]`);
+  });
+
+  test("may be exported beside a model with claims, and is then named", async () => {
+    const source = `${writeMonarchy(ownClaim)} export const forTests = ${lost};`;
+    const { status, text } = await run("check", source, "--crisis", "calm");
+    expect(status).toBe(0);
+    expect(text).toContain("Not used: The exported claim forTests is not among the claims of the model.");
+  });
+});
+
+test("A model that names no leader is an election only if it has no claims of its own", async () => {
+  expect((await run("check", writeMonarchy(ownClaim, { hasLeader: false }))).text).toContain("it is no election");
   expect(await decide(writeMonarchy(ownClaim, { hasLeader: false }))).toMatchObject({ status: 0, implied: [] });
   expect((await decide(writeMonarchy("atMostOneLeads()", { hasLeader: false }))).status).toBe(1);
   expect((await decide(writeMonarchy("", { hasLeader: false }))).status).toBe(1);

@@ -42,7 +42,7 @@ export interface Copy<Client> {
 
 /** An attempt to open a copy. */
 export interface Attempt<Client> {
-  /** Whoever gets the copy must hold and release it. */
+  /** Pass the copy to `hold`, and to `release` when you no longer need it. */
   readonly login: Promise<Copy<Client>>;
   /** Gives the last error if the login has taken too long. Otherwise it never settles. */
   readonly overdue: Promise<unknown>;

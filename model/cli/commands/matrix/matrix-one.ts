@@ -1,6 +1,7 @@
 /** Runs `matrix` for one protocol, and reports. */
 
 import { resolve } from "node:path";
+import { isLiveness } from "../../../../spec/claim.ts";
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import type { Context } from "../../options/command.ts";
@@ -104,6 +105,7 @@ export async function runOne(
     status,
     isCutShort,
     isRestOpen: hasOpenRest(reported),
+    omitsRecovery: given.safe && implied.some(isLiveness),
     announced,
     rows: job.entries.length,
   };

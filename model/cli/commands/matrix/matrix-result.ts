@@ -28,6 +28,8 @@ export interface Outcome {
   readonly isCutShort: boolean;
   /** Whether a promise is open in a row that has only a part of its faults. */
   readonly isRestOpen: boolean;
+  /** Whether `--safe` has left out an implied promise of recovery. */
+  readonly omitsRecovery: boolean;
   /** The number of rows that were to be explored. */
   readonly rows: number;
   /** The first violation that was reported. After an interruption, its row may be missing. */
@@ -50,6 +52,7 @@ export function describeTable(outcome: Outcome, paint: Paint): readonly string[]
   return [
     result.join(" "),
     ...(outcome.status === 0 ? [describeCoverage(all)] : []),
+    ...(outcome.status === 0 && outcome.omitsRecovery ? ["Its promise to recover was left out by --safe."] : []),
     ...describeUncounted(table),
     ...describeOpen(table),
     ...describeMissingFaults(table),
