@@ -13,14 +13,15 @@ import { countAllRuns } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
 import { type Change, joinChanges, type Role } from "../../output/pages/pictures/roles.ts";
 import { shorten } from "../../output/pages/pictures/words.ts";
-import type { FaultAnswers } from "../../output/pages/subject.ts";
+import type { FaultAnswers, ImpliedPromise } from "../../output/pages/subject.ts";
+import { listImpliedOf } from "../load/implied.ts";
 import type { Subject } from "../load/subject.ts";
 import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../options/every-crisis.ts";
 import type { Given } from "../options/options.ts";
 import { watched } from "../process/progress.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { describeRowLeftOut } from "../report/left-out.ts";
-import { listAnswers, writeRecovery } from "./docs-recovery.ts";
+import { judgeImplied, listAnswers, writeRecovery } from "./docs-recovery.ts";
 import { gathered } from "./matrix/matrix-runs.ts";
 import { canLoadAgain } from "./matrix/matrix-source.ts";
 import { listRefusedCells } from "./matrix/refused-rows.ts";
@@ -40,6 +41,7 @@ export interface Found {
   readonly recovery: readonly string[] | undefined;
   /** The answers of `matrix`; `undefined` if the protocol is no election. */
   readonly answers: readonly FaultAnswers[] | undefined;
+  readonly implied: readonly ImpliedPromise[];
   /** Whether the epoch of a process was seen to rise. */
   readonly hasEpochs: boolean;
   /** Which results are missing because of an interruption, as sentences. */
@@ -123,6 +125,7 @@ export async function exploreForPage(
     faults,
     recovery: elects ? writeRecovery(decided, question) : undefined,
     answers: elects ? listAnswers(decided, question) : undefined,
+    implied: elects ? judgeImplied(decided, question, listImpliedOf(subject)) : [],
     hasEpochs: raisesEpoch(changes),
     gaps,
     leftOut: [

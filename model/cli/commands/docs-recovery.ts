@@ -1,5 +1,6 @@
 /** The section of a page on whether an election recovers from each fault. */
 
+import type { Claim } from "../../../spec/claim.ts";
 import { partition } from "../../../spec/crisis.ts";
 import { hasRequests } from "../../checker/decide/index.ts";
 import { lacksRequests } from "../../matrix/any-entry.ts";
@@ -14,12 +15,13 @@ import {
 import { formatMark, isOpen, type Mark, markOf, markRecovery, markSafety } from "../../matrix/marks.ts";
 import { countTicks, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
-import type { Answer, FaultAnswers } from "../../output/pages/subject.ts";
+import type { Answer, FaultAnswers, ImpliedPromise } from "../../output/pages/subject.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { breachCommandOf } from "../report/found.ts";
 import { describeBounds } from "../report/left-out.ts";
 import { findMatrixEntry, type PageQuestion } from "./docs-fault.ts";
 import { listCells } from "./matrix/cells.ts";
+import { breaksImplied } from "./matrix/implied.ts";
 import { describeLoops, describeRecoveryWithRequests } from "./matrix/matrix-notes.ts";
 import { listRecoveriesLeftOut } from "./matrix/matrix-report.ts";
 import type { Gathered } from "./matrix/matrix-runs.ts";
@@ -38,6 +40,19 @@ function findCells(faults: readonly Gathered[], question: PageQuestion): readonl
     return hasOwn ? { entry, answer: { ...answer, own: answer.page!.decision } } : { entry: asked, answer };
   });
   return foundIn(asInMatrix).filter(hasRecovery);
+}
+
+/** Each implied promise, with the faults under which it is broken. */
+export function judgeImplied(
+  faults: readonly Gathered[],
+  question: PageQuestion,
+  implied: readonly Claim[],
+): readonly ImpliedPromise[] {
+  const cells = findCells(faults, question);
+  return implied.map((claim) => ({
+    claim,
+    brokenUnder: cells.filter((cell) => breaksImplied(cell, claim)).map(({ entry }) => entry.crisis!),
+  }));
 }
 
 /** The answers of `matrix` under one fault. */

@@ -51,7 +51,7 @@ interface Surroundings {
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
-  { claims: given, faults, recovery, answers, hasEpochs, gaps, leftOut }: Found,
+  { claims: given, faults, recovery, answers, implied, hasEpochs, gaps, leftOut }: Found,
   { target, directory }: Surroundings,
 ): Subject {
   const { name, isBuiltIn } = protocol;
@@ -116,6 +116,7 @@ export function gatherSubject(
     ],
     election: answers && {
       answers,
+      implied,
       recoveryLink: "#recovery-from-faults",
       epoch: hasEpochs ? "term" : undefined,
     },

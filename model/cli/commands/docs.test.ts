@@ -60,7 +60,7 @@ test("The page of the guide's protocol explains each claim, and its command find
     | --- | --- | --- | --- |
     | [Leaders are chosen](#leaders-are-chosen) | Only the process that the judge has chosen leads. | No amnesia or lost write. | Checked without bounds in 16 scenarios. |
     | [Mutual exclusion: at most one leads](#at-most-one-leads) | At most one process leads at any time. | No amnesia or lost write. | Checked without bounds in 16 scenarios. |
-    | [Recovery (checked, not promised)](#recovery-from-faults) | After the last fault, one process leads permanently. | Only one of: calm, duplicated message, reordered messages, slow network, paused process, fast clock, missing link, late messages, four nodes. Then timely messages. | Checked in 9 scenarios. **Stuck** under leader crash, crash and return and 7 more. |
+    | [Recovery (an implied promise)](#recovery-from-faults) | After the last fault, one process leads permanently. | Only one of: calm, duplicated message, reordered messages, slow network, paused process, fast clock, missing link, late messages, four nodes. Then timely messages. | **This promise is broken** under leader crash, crash and return and 3 more. Checked in 9 scenarios. **Stuck** under leader crash, crash and return and 7 more. |
 
     A *promise* is a property (*claim*) that is guaranteed under its assumptions (*premises*). Where a safety promise only rules out some faults, all others may occur in any number. *Checked* means that the model checker tried every order of events in [18 small scenarios](#results) with 3 or 4 processes. *Within bounds* means that it left out some runs, such as long ones: see [what was explored](#what-was-explored).
 

@@ -90,13 +90,14 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
 }
 
 /** What a reader of the page would ask its author about. */
-function summarize({ claims, examples, explored }: Subject, remedy: string): readonly string[] {
+function summarize({ claims, examples, explored, election }: Subject, remedy: string): readonly string[] {
   const refutable = claims.map(({ claim }) => claim);
   const name = (some: readonly { readonly name: string }[]): string =>
     listed(some.map((one) => `“${findTitle(one) ?? one.name}”`));
   const violated = [...refutable, ...examples].filter((claim) =>
     listFailures(explored, claim.name).some(({ finding }) => finding.claimed),
   );
+  const broken = (election?.implied ?? []).filter(({ brokenUnder }) => brokenUnder.length > 0);
   const listOpen = (mayLoop: boolean): typeof refutable =>
     refutable.filter((claim) =>
       listResults(explored, claim.name).some(({ finding: { verdict, outlook } }) =>
@@ -107,6 +108,9 @@ function summarize({ claims, examples, explored }: Subject, remedy: string): rea
   const bare = refutable.filter(({ reason }) => reason === undefined);
   return [
     ...(violated.length === 0 ? [] : [`Violated within the premises: ${name(violated)}.`]),
+    ...(broken.length === 0
+      ? []
+      : [`Violated, although every election promises it: ${name(broken.map(({ claim }) => claim))}.`]),
     ...(looping.length === 0
       ? []
       : [`A livelock is suspected under some faults: ${name(looping)}. The page shows the run.`]),

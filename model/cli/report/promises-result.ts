@@ -207,6 +207,11 @@ function explainReason(
         return ["Bounds cut runs short, so they decide no claim about infinite runs."];
       if (verdicts.every(({ verdict, kind }) => verdict !== "undecided" || kind === "sometimes") && hasOpenClaim)
         return [describeUnseen(result)];
+      if (
+        verdicts.every(({ verdict, withRequests }) => verdict !== "undecided" || withRequests !== undefined) &&
+        hasOpenClaim
+      )
+        return ["Only the runs with requests are not decided there. To leave them out, add --requests 0."];
       return [growth === undefined ? "There are too many states. --max-states allows more." : describeGrowth(growth)];
     case "no room":
       return [`The bound ${describeMissingRoom(result)}. Raise that --bound, or leave it out.`];

@@ -10,6 +10,7 @@ import { checkAllStates } from "../../testing/index.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
 import { writeDetector, writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
 import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
+import { write } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-promises-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -113,6 +114,28 @@ test("Implied claims give no pass if no written claim was tested", async () => {
   expect(text).toContain("not tested: it needs a leadership with an epoch");
   const inTest = checkAllStates(join(directory, save(source)));
   await expect(inTest).rejects.toMatchObject({ code: "testing-undecided" });
+});
+
+test("A report says if only the runs with requests are undecided", { tags: "long" }, async () => {
+  const source = write(
+    "oneLeadsForGood([calm])",
+    `step: (_, state, { type }) => type === "start" ? [state] : [{ ...state, log: [...(state.log ?? []), 0] }, setTimer("beat")],`,
+    `requests: () => ["write"],`,
+  );
+  const { status, text } = await run("check", source, "--max-states", "500");
+  expect(status).toBe(3);
+  expect(text).toContain("Only the runs with requests are not decided there. To leave them out, add --requests 0.");
+  expect((await run("check", source, "--requests", "0")).status).toBe(0);
+});
+
+test("A page agrees with the check on an implied promise that is broken", async () => {
+  const { status, text } = await run("docs", writeMonarchy(ownClaim), "--crisis", "leader-crash");
+  expect(status).toBe(0);
+  expect(text).toContain("Violated, although every election promises it: “eventually one leader stays”.");
+  const page = readFileSync(join(directory, /Wrote (\S+),/.exec(text)![1]!), "utf8");
+  expect(page).toMatch(/Recovery \(an implied promise\).*\*\*This promise is broken\*\* under leader crash\./);
+  const withdrawn = await run("docs", writeMonarchy(`${ownClaim}, oneLeadsForGood([])`), "--crisis", "leader-crash");
+  expect(withdrawn.text).not.toContain("Violated, although");
 });
 
 test("A pass of matrix --safe says that it has left out recovery", async () => {

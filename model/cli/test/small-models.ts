@@ -7,7 +7,7 @@ export interface SmallModel {
   readonly outcome: "passed" | "failed" | "open" | "throws";
 }
 
-const imports = `import { always, atMostOneLeads, everyStep, everythingBut, eventually, leads, monotone, oneLeaderPerEpoch, oneLeadsForGood, send, setTimer, sometimes } from "interregnum";`;
+const imports = `import { always, atMostOneLeads, calm, everyStep, everythingBut, eventually, leads, monotone, oneLeaderPerEpoch, oneLeadsForGood, send, setTimer, sometimes } from "interregnum";`;
 
 /** Process 1 leads from the start, and nothing happens. `protocol` and `rest` replace parts of that. */
 export function write(claim: string, protocol = "", rest = ""): string {

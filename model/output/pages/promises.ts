@@ -3,6 +3,7 @@
  * knows what the protocol guarantees. It only sums up the results that the page shows later.
  */
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
+import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import { calm, crises } from "../../../spec/crisis.ts";
 import { nameClaim } from "../text/claims.ts";
 import { capitalize, counted, listed } from "../text/words.ts";
@@ -148,7 +149,7 @@ const recoveryFailures: Readonly<Record<string, string>> = {
 
 /** The row on recovery. Only some pages of the manual have it as a claim, but the matrix asks it of every election. */
 function writeRecoveryRow(
-  { answers, recoveryLink }: Election,
+  { answers, implied = [], recoveryLink }: Election,
   claims: Subject["claims"],
   linkTo: LinkTo,
 ): readonly string[] {
@@ -160,7 +161,11 @@ function writeRecoveryRow(
   const good = answers.map(({ recovery }) => recovery).filter(({ word }) => word === "recovers");
   const bounded = good.filter(({ isWithinBounds }) => isWithinBounds).length;
   const where = `in ${counted(recovered.length, "scenario")}${bounded === 0 ? "" : `, ${bounded} of them within bounds`}`;
+  const promise = implied.find(({ claim }) => claim.name === oneLeadsForGood().name);
+  const isWritten = claims.some(({ claim }) => claim.name === oneLeadsForGood().name && claim.under.length > 0);
+  const standing = promise ? "an implied promise" : isWritten ? "under each fault" : "checked, not promised";
   const evidence = [
+    ...(promise?.brokenUnder.length ? [`**This promise is broken** ${locate(promise.brokenUnder)}.`] : []),
     ...(recovered.length === 0 ? [] : describeChecks(where, good)),
     ...Object.entries(recoveryFailures).flatMap(([failure, text]) => {
       const faults = listFaults((word) => word === failure);
@@ -171,7 +176,7 @@ function writeRecoveryRow(
   const explained = claims.find(({ isRecovery }) => isRecovery);
   return [
     explained === undefined
-      ? `[Recovery (checked, not promised)](${recoveryLink})`
+      ? `[Recovery (${standing})](${recoveryLink})`
       : linkTo(explained.claim.name, nameInFull(explained)),
     escapeText(explained?.claim.words ?? "After the last fault, one process leads permanently."),
     `${summarizeRecovered(recovered, others)}${explained === undefined ? "" : ` ${linkTo(explained.claim.name, "Further assumptions")}.`}`,

@@ -182,10 +182,19 @@ export interface Election {
   readonly answers: readonly FaultAnswers[];
   /** Set if no claim says that at most one leads, not even under another name. */
   readonly lacksMutualExclusion?: boolean;
+  /** What a user's election promises without a claim. */
+  readonly implied?: readonly ImpliedPromise[];
   /** The address of the answers on recovery. */
   readonly recoveryLink: string;
   /** What the protocol calls its epochs, such as `term`; `undefined` if it has none. */
   readonly epoch: string | undefined;
+}
+
+/** A promise that every election makes, unless its model says otherwise. */
+export interface ImpliedPromise {
+  readonly claim: Claim;
+  /** The names of the faults within its premises under which it is violated. */
+  readonly brokenUnder: readonly string[];
 }
 
 /** A protocol with its claims and results. */

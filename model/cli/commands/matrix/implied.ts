@@ -14,9 +14,7 @@ import { isOpenIn, readResult } from "../../../promises/summary.ts";
 /** The row with a verdict for each implied promise that is broken or open in it. */
 export function addImplied(found: CellResult, implied: readonly Claim[]): CellResult {
   const { entry, exploration, own } = found;
-  const promised = implied.filter((claim) =>
-    isClaimed(assumeRestart(claim, entry), circumstances(entry.scenario, entry.model)),
-  );
+  const promised = implied.filter((claim) => isPromisedIn(found, claim));
   const lacking = promised.flatMap((claim) => findLack(found, claim) ?? []);
   if (lacking.length === 0) return found;
   const model = entry.own ?? changed(entry.model, { claims: [] });
@@ -26,6 +24,16 @@ export function addImplied(found: CellResult, implied: readonly Claim[]): CellRe
     entry: { ...entry, own: changed(model, { claims }) },
     own: { ...(own ?? exploration), verdicts: [...(own?.verdicts ?? []), ...lacking] },
   };
+}
+
+/** Whether a row breaks an implied promise. */
+export function breaksImplied(found: CellResult, claim: Claim): boolean {
+  const lack = isPromisedIn(found, claim) ? findLack(found, claim) : undefined;
+  return lack !== undefined && isRefuted(lack);
+}
+
+function isPromisedIn({ entry }: CellResult, claim: Claim): boolean {
+  return isClaimed(assumeRestart(claim, entry), circumstances(entry.scenario, entry.model));
 }
 
 /** The verdict on a promise, unless it holds or was not asked. */
