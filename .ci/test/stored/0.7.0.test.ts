@@ -12,7 +12,7 @@
  * | `parts/0.7.0-asked.mjs` | By hand. It is the protocol of the next two files, and the part has its checksum. |
  * | `parts/0.7.0-evidence.json` | `matrix ./0.7.0-asked.mjs --nodes 2 --crisis calm --json --shard 1/1` |
  * | `parts/0.7.0-docs` | The run that `docs ./0.7.0-asked.mjs --nodes 2 --crisis calm --out .` saved, in a folder with another name. |
- * | the explorer link below | `addressOf` wrote it for a tour of the explorer, at its first step. |
+ * | the explorer links below | `addressOf` wrote them for runs of the explorer, at their first step. |
  */
 
 import { spawnSync } from "node:child_process";
@@ -270,4 +270,10 @@ test("A run that `docs` has saved finds its protocol, and is replayed to the sam
   const file = "0.7.0-docs/at-most-one-leads.json";
   const { claim, scenario, trace } = JSON.parse(read(`parts/${file}`));
   expect(runInParts("replay", file, "--json")).toMatchObject({ status: 0, result: { claim, scenario, trace } });
+});
+
+test("An explorer link into a deadlock opens with its claim about infinite runs", () => {
+  const link = "lelann/leader-crash/3/0!c3.x1-3.d2-1.x1-3.d3-2.d2-1.x1-3~7@1?one-leads-for-good";
+  const { run: played, claim, problem } = open(link);
+  expect([problem, claim, played.loopFrom, played.at]).toEqual([null, "one leads for good", 7, 1]);
 });

@@ -68,9 +68,3 @@ test("An explorer link that leaves out a switch opens with that switch off", () 
   const parameters = { generations: false, skip: true, regenerate: false };
   expect([problem, played.game.setting.changes]).toEqual([null, { parameters }]);
 });
-
-test("An explorer link opens with its loop, and its claim about infinite runs", () => {
-  const link = "lelann/leader-crash/3/0!c3.x1-3.d2-1.x1-3.d3-2.d2-1.x1-3~7@1?one-leads-for-good";
-  const { run: played, claim, problem } = open(link);
-  expect([problem, claim, played.loopFrom, played.at]).toEqual([null, "one leads for good", 7, 1]);
-});

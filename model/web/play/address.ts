@@ -3,7 +3,7 @@
  *
  * ```text
  * ALGORITHM/FAULTS/SIZE/START.STEPS!STEPS~LOOP@CURRENT?CLAIM/CHANGES
- * bully/missing-link/3/0!d1-2.d2-1.t.o2~2@0?one-leads-for-good/{"losses":1}
+ * lelann/leader-crash/3/0!c3.x1-3.d2-1.x1-3.d3-2.d2-1.x1-3~7@1?one-leads-for-good/{"losses":1}
  * ```
  *
  * The steps before `!` are folded away. `LOOP` and `CURRENT` count the steps before the loop and the current state.
