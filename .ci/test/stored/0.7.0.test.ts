@@ -166,7 +166,7 @@ async function receiveFrames(parameters?: object): Promise<{ readonly leadership
     ...(parameters && { parameters }),
     transport: { listen() {}, connect: () => channel, close() {} },
     storage: { load: () => connection.storage, save() {} },
-    onError: ({ code }) => void codes.push(code),
+    onError: (error) => void codes.push((error as { readonly code: string }).code),
   });
   onTestFinished(() => elector.close());
   for (const frame of connection.frames) {
