@@ -197,3 +197,25 @@ test("A run stays within the bounds of its scenario", () => {
     expect(Math.max(...run.watch.views.map(({ state }) => model.bounds!["term"]!(state)))).toBeLessThanOrEqual(2);
   }
 });
+
+test("A timeout that leads beyond a bound is refused again without a call of the reducer", () => {
+  const { model } = registry["raft"]!;
+  let calls = 0;
+  const step: Model["protocol"]["step"] = (...given) => {
+    calls++;
+    return model.protocol.step(...given);
+  };
+  const scenario = { ...calmScenario, timing: "asynchronous", bounds: { term: 1 } } as const;
+  const run = drawRun({ ...model, protocol: { ...model.protocol, step } }, scenario, 1, 0);
+  const countCalls = (move: Move): readonly [isTaken: boolean, calls: number] => {
+    calls = 0;
+    return [run.take(move), calls];
+  };
+  const stand = (position: number): Move => ({ type: "timeout", position, content: "election" });
+  expect([0, 0, 0, 1].map(stand).map(countCalls)).toEqual([
+    [true, 1],
+    [false, 1],
+    [false, 0],
+    [true, 1],
+  ]);
+});

@@ -69,6 +69,8 @@ export class Run implements Surroundings {
   #sentBefore = 0;
   #mostMoves: number;
   readonly #mostInFlight: number;
+  /** By position: the last timeout that has led beyond a bound. A driver tries it again and again while it is due. */
+  readonly #refused: { readonly state: unknown; readonly timer: string }[] = [];
 
   constructor(setting: Setting, beginning: Beginning) {
     const { scenario, model, claims } = setting;
@@ -181,9 +183,9 @@ export class Run implements Surroundings {
       }
       case "timeout": {
         const { timers, timerNames } = this.nodes[position]!;
-        return (
-          timers[timerNames.indexOf(content as string)] === 0 && this.#step(move, { type, timer: content as string })
-        );
+        const timer = content as string;
+        const isDue = timers[timerNames.indexOf(timer)] === 0;
+        return isDue && !this.#wasRefused(position, timer) && this.#step(move, { type, timer });
       }
       case "start":
         return status === "waiting" && this.#step(move, { type });
@@ -206,6 +208,11 @@ export class Run implements Surroundings {
       default:
         return passTick(this, type, position) && this.#spend(move);
     }
+  }
+
+  #wasRefused(position: number, timer: string): boolean {
+    const refused = this.#refused[position];
+    return refused?.timer === timer && refused.state === this.watch.views[position]!.state;
   }
 
   #spend({ type }: Move): true {
@@ -255,8 +262,9 @@ export class Run implements Surroundings {
     const consumed = type === "deliver" && this.scenario.network !== "duplicating" ? move.packet! : null;
     const packets = this.#address(torn === undefined ? sent : sent.slice(0, torn), position, consumed);
     const inFlight = this.inFlight - Number(consumed !== null) + packets.length;
-    const isBeyond = inFlight > this.#mostInFlight || (state !== before && this.setting.isBeyond(state));
-    if (isBeyond && moves > 0) return false;
+    const isBeyond = state !== before && this.setting.isBeyond(state);
+    if (isBeyond && event.type === "timeout") this.#refused[position] = { state: before, timer: event.timer };
+    if ((isBeyond || inFlight > this.#mostInFlight) && moves > 0) return false;
 
     this.sends = sends;
     this.#spend(move);
