@@ -186,7 +186,7 @@ function explainReason(
   told: AboutPromises,
   hasOpenClaim: boolean,
 ): readonly string[] {
-  const { growth, verdicts, scenario } = result;
+  const { growth, verdicts } = result;
   switch (reason) {
     case "may loop": {
       const looping = verdicts.filter(({ longWalk }) => longWalk !== undefined);
@@ -200,11 +200,7 @@ function explainReason(
       return ["The livelock above is only suspected, but it rules out a pass.", ...new Set(sizes), ...lines];
     }
     case "undecided":
-      if (
-        Object.keys(scenario.bounds).length > 0 &&
-        verdicts.some(({ verdict, kind }) => verdict === "undecided" && isAboutRuns({ kind }))
-      )
-        return ["Bounds cut runs short, so they decide no claim about infinite runs."];
+      if (cutsInfiniteRuns(result)) return ["Bounds cut runs short, so they decide no claim about infinite runs."];
       if (verdicts.every(({ verdict, kind }) => verdict !== "undecided" || kind === "sometimes") && hasOpenClaim)
         return [describeUnseen(result)];
       if (
@@ -224,6 +220,12 @@ function explainReason(
     default:
       return [];
   }
+}
+
+/** Whether bounds keep a claim about infinite runs open. No longer search within them can decide it. */
+function cutsInfiniteRuns({ scenario, verdicts }: PromiseDecision): boolean {
+  const hasBounds = Object.keys(scenario.bounds).length > 0;
+  return hasBounds && verdicts.some(({ verdict, kind }) => verdict === "undecided" && isAboutRuns({ kind }));
 }
 
 /** For a `sometimes` that was neither seen nor ruled out. */
@@ -249,7 +251,8 @@ export function suggestNextStep(result: PromiseDecision, told: AboutPromises, ca
     const last = result.promises.findLast(({ verdict }) => verdict !== "not searched");
     return ["see which events never come", [...again, ...(last ? nameScenario(last, told) : []), "--profile"]];
   }
-  if (reasons.includes("no room") || reasons.includes("no failover")) {
+  const isCutByUser = call.options.some(([name]) => name === "bound") && cutsInfiniteRuns(result);
+  if (isCutByUser || reasons.includes("no room") || reasons.includes("no failover")) {
     const others = repeatOptions(call, (name) => name !== "bound" && !notRepeated.includes(name));
     return ["check it without your bounds", ["check", call.subject, ...others]];
   }

@@ -378,6 +378,13 @@ describe("An election by majority", { tags: ["long", "gate"] }, () => {
     expect(text).toMatch(/with 4 processes.* add --nodes 3\..* --crisis calm --nodes 4 --profile/);
   });
 
+  test("is advised to leave out a bound that keeps its recovery open", async () => {
+    const source = writeMajority({ claims: "oneLeadsForGood([calm])" });
+    const { status, text } = await run("check", source, "--bound", "state.term=3", "--max-states", "2000");
+    expect(status).toBe(3);
+    expect(text).toMatch(/without your bounds: npx interregnum check \S+ --max-states 2000 $/);
+  });
+
   test("gets no check mark within a bound that has no room for a failover", async () => {
     const source = writeMajority({ claims: "oneLeaderPerEpoch(), oneLeadsForGood([])" }).replace(
       "claims:",
