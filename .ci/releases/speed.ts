@@ -28,6 +28,13 @@ const smallCheck: Command = {
   args: "check raft --relative-epochs --symmetry",
 };
 
+/** The options that a step in CHANGELOG.md adds to a released command, so that it asks the same. Empty this at the next release. */
+const steps: Readonly<Record<string, string>> = {
+  "check raft --nodes 4 --symmetry --relative-epochs": "--crisis calm --requests 0",
+  "check raft-production --crisis reordered-messages --recovers --relative-epochs --strategy diagrams --notes":
+    "--requests 0",
+};
+
 /** The pages whose commands are compared unless INTERREGNUM_COMMANDS is set. They take a few minutes. */
 const usualPages: readonly string[] = [
   "README.md",
@@ -59,7 +66,8 @@ function listCommands(): readonly Command[] {
 function run({ args, file }: Command, version: Version, secondsMax: number): Measurement {
   const cwd = createProject(version);
   if (file !== undefined) writeFileSync(join(cwd, file.name), file.code);
-  return measure(`"${process.execPath}" node_modules/interregnum/model/cli/bin.js ${args}`, cwd, secondsMax);
+  const line = version === "today" ? `${args} ${steps[args] ?? ""}` : args;
+  return measure(`"${process.execPath}" node_modules/interregnum/model/cli/bin.js ${line}`, cwd, secondsMax);
 }
 
 test(`No command does several times the work that it did in version ${release}`, async (context) => {
