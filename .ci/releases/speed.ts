@@ -30,7 +30,7 @@ const smallCheck: Command = {
 
 /** The options that a step in CHANGELOG.md adds to a released command, so that it asks the same. Empty this at the next release. */
 const steps: Readonly<Record<string, string>> = {
-  "check raft --nodes 4 --symmetry --relative-epochs": "--crisis calm --requests 0",
+  "check raft --nodes 4 --symmetry --relative-epochs": "--requests 0",
   "check raft-production --crisis reordered-messages --recovers --relative-epochs --strategy diagrams --notes":
     "--requests 0",
 };

@@ -7,7 +7,6 @@ import { leadersClaims } from "../catalogue/leaders.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
 import { hasRequests } from "../checker/decide/index.ts";
 import { calmScenario, exploring, type Limits, type Progress, type Scenario } from "../checker/index.ts";
-import { findForeign } from "../checker/semantics/foreign.ts";
 
 /** A model, and what the user has set. */
 interface Setting {
@@ -21,17 +20,11 @@ interface Setting {
 /** The search for a leader ends after this many states. */
 const mostStates = 50_000;
 
-/**
- * A lock, a commit or a queue has claims of its own, and a `leadership` that takes no arguments and names nobody. An
- * election in which nobody ever leads has a bug, so that alone must not spare it the questions about leaders. Only
- * another program does not show its `leadership`, and is judged by its runs. Yields progress.
- */
+/** A lock, a commit or a queue has claims of its own, and nobody leads in it. Yields progress. */
 export function* isElection(setting: Setting, limits: Pick<Limits, "signal">): Generator<Progress, boolean> {
   const { model, parameters, bounds, nodes = calmScenario.nodes } = setting;
   const aboutLeaders = [...leadersClaims(), ...recoveryClaims(), oneLeaderPerEpoch()].map(({ name }) => name);
   if (model.claims.length === 0 || model.claims.some(({ name }) => aboutLeaders.includes(name))) return true;
-  const readsState = model.protocol.leadership.length > 0;
-  if (readsState && findForeign(model.protocol) === undefined) return true;
   const plain = { ...calmScenario, nodes, bounds };
   const { requests = Number(hasRequests(model, { scenario: plain, parameters })) } = setting;
   const seen = sometimes("somebody is taken for the leader", ({ processes }) =>
@@ -40,5 +33,5 @@ export function* isElection(setting: Setting, limits: Pick<Limits, "signal">): G
   const options = { ...limits, parameters, maxStates: mostStates, findsGrowth: false };
   const [found] = (yield* exploring(changed(model, { claims: [seen] }), { ...plain, requests }, options)).verdicts;
   // If the search has no end, a function that reads the state may still name a leader.
-  return found!.verdict === "holds" || (found!.verdict === "undecided" && readsState);
+  return found!.verdict === "holds" || (found!.verdict === "undecided" && model.protocol.leadership.length > 0);
 }

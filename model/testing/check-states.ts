@@ -8,6 +8,7 @@ import { StepError } from "../checker/explore/exception.ts";
 import { decide } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
+import { refuseLostClaims } from "../checker/semantics/lost-claims.ts";
 import { circumstances, type Scenario } from "../checker/semantics/scenario.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { InputError } from "../checker/util/errors.ts";
@@ -95,6 +96,7 @@ async function decideFile(file: URL | string, options: CheckFileOptions): Promis
 
 function decideModel(model: Model, options: CheckAllStatesOptions): Decision {
   const complete = checkModel<Vocabulary>(model, "checkAllStates");
+  refuseLostClaims(model, "checkAllStates");
   checkOptions(options, rules);
   const { nodes = 3, faults = {}, bounds = {}, maxStates = 2_000_000, parameters } = options;
   const scenario = createScenario(nodes, faults, bounds);

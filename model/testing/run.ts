@@ -9,6 +9,7 @@ import { Setting } from "../checker/hunt/setting.ts";
 import { Teams } from "../checker/hunt/teams.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { listUnused, readParameters } from "../checker/semantics/known-keys.ts";
+import { refuseLostClaims } from "../checker/semantics/lost-claims.ts";
 import { circumstances } from "../checker/semantics/scenario.ts";
 import type { Action, Snapshot, Trace } from "../checker/semantics/trace-types.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
@@ -99,6 +100,7 @@ export class Runs {
   /** @throws InputError if the model or an option is wrong */
   constructor(caller: string, given: unknown, options: RunOptions, moreRules: Rules = {}) {
     const model: Model = checkModel<Vocabulary>(given, caller);
+    refuseLostClaims(given, caller);
     checkOptions(options, { ...rules, ...moreRules });
     this.unused = [
       ...readParameters(options.parameters, model),

@@ -5,7 +5,7 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
   description: [
     "Checks all that a protocol promises: each claim under the faults of its premises. It shows a run that breaks a promise, or says what the pass covers. Ctrl-C shows what was found so far.",
     "Every election in a file also promises that epochs tell its leaders apart if nothing fails, and that one leader stays after transient faults. To promise less, give it these claims with other premises.",
-    "With --crisis or a fault option, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none. --recovers and the options that choose a search apply to one scenario, and pass only if you name it.",
+    "With --crisis or a fault option, it explores one scenario instead, and shows a shortest counterexample. That scenario has only the faults that you name: --crisis calm has none. --recovers and the options that choose a search apply to one scenario. For your own file, they pass only if you name it.",
     "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
     "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. The scenario of its page is searched, too. Bounds that you give stay as they are.",
     "Without --requests, a few of the model's requests are tried. If the states of a single scenario grow without end, the search names the bound within which it ended.",

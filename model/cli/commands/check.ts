@@ -305,7 +305,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     isNamed: given.claim.length > 0 || given.recovers,
     mustBeTested: given.claim.length === 0 && missingFault === undefined ? [] : claims.filter(hasVerdict),
     missingFault,
-    narrowedBy: findNarrowingOption(typed),
+    narrowedBy: subject.isBuiltIn ? undefined : findNarrowingOption(typed),
     proved: given.json ? [] : await listProved(asked, result),
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
     wasWarned: endless.isGiven,

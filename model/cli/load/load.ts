@@ -7,13 +7,13 @@ import { editDistance } from "../../../spec/spelling.ts";
 import { checkModel, InputError } from "../../checker/index.ts";
 import { findForeign } from "../../checker/semantics/foreign.ts";
 import { findResembling, isSlipInModel, optionalParts } from "../../checker/semantics/known-keys.ts";
+import { refuseLostClaims } from "../../checker/semantics/lost-claims.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
 import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
 import type { Exports } from "./compile.ts";
 import { isAsImported, mayImport } from "./imported-files.ts";
-import { listLostClaims } from "./lost-claims.ts";
 import { offeredImports } from "./own-package.ts";
 
 /** Whether an argument is a path, and not the name of an algorithm. */
@@ -50,7 +50,7 @@ export async function loadModel(path: string, directory: string, isTracked = fal
     model: isTracked ? await addTracker(guarded, file, directory, compilerOptions) : guarded,
     file,
     compilerOptions,
-    unused: [...listUnusedExports(exports, model, path), ...listLostSwitches(model)],
+    unused: [...listUnusedExports(exports, path), ...listLostSwitches(model)],
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
   };
@@ -84,8 +84,8 @@ export interface Loaded {
   readonly proof?: unknown;
 }
 
-/** @throws InputError for an export that misses the name of a part by one letter, and for a misplaced claim */
-function listUnusedExports(exports: Exports, model: Model, path: string): readonly string[] {
+/** @throws InputError for an export that misses the name of a part by one letter */
+function listUnusedExports(exports: Exports, path: string): readonly string[] {
   const { default: main } = exports;
   const isBeside = (name: string): boolean =>
     isObject(main) && "protocol" in main && name in exports && main[name] === undefined;
@@ -93,7 +93,6 @@ function listUnusedExports(exports: Exports, model: Model, path: string): readon
     ...optionalParts
       .filter(isBeside)
       .map((name) => `The export ${name} stands beside the default export: move it into the model.`),
-    ...listLostClaims(exports, model, path),
     ...Object.keys(exports).flatMap((name) => {
       const lacking = isObject(main) && "protocol" in main ? [] : optionalParts.filter((part) => !(part in exports));
       const meant = findResembling(name, lacking);
@@ -187,25 +186,34 @@ export function exportsOf(module: Exports): Exports {
  * Finds the model among the exports of a file.
  *
  * @param path - the file, for messages
- * @throws InputError if there is none, or if a part of it is missing
+ * @throws InputError if there is none, if a part of it is missing, or if the file has a claim that it lacks
  */
 export function modelIn(exports: Exports, path: string): Model {
+  const written = assembleModel(exports, path);
+  const model = checkModel(written, path);
+  refuseLostClaims(written, path, exports);
+  return model;
+}
+
+function assembleModel(exports: Exports, path: string): object {
   const { default: main, protocol, claims = [] } = exports;
   if (isObject(main) && "protocol" in main) {
     // A model may be an instance of a class, whose methods a copy would lose.
-    const methods = optionalParts.filter((name) => main[name] !== undefined && !Object.hasOwn(main, name));
+    const methods = ["claims", ...optionalParts].filter(
+      (name) => main[name] !== undefined && !Object.hasOwn(main, name),
+    );
     const inherited = methods.map((name) => [
       name,
       typeof main[name] === "function" ? main[name].bind(main) : main[name],
     ]);
-    return checkModel({ claims, ...main, ...Object.fromEntries(inherited) }, path);
+    return { claims, ...main, ...Object.fromEntries(inherited) };
   }
   const bare = isProtocolLike(main) ? main : protocol;
   if (bare === undefined) throw noProtocol(exports, path);
   const present = Object.fromEntries(
     optionalParts.filter((name) => exports[name] !== undefined).map((name) => [name, exports[name]]),
   );
-  return checkModel({ protocol: bare, claims, ...present }, path);
+  return { protocol: bare, claims, ...present };
 }
 
 function noProtocol(exports: Exports, path: string): InputError {

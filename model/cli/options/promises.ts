@@ -26,7 +26,7 @@ export function namesScenario(typed: Typed): boolean {
 
 /**
  * The option, such as `--symmetry`, that has limited a call to the runs without faults, although it has not asked
- * for that. Such a call cannot pass: one more option must not turn a failed check into a passed one.
+ * for that. For a user's file, such a call cannot pass: one more option must not turn a failed check into a passed one.
  */
 export function findNarrowingOption(typed: Typed): string | undefined {
   const option = typed.find(([name]) => !ofPromises.includes(name));

@@ -49,7 +49,10 @@ export function describePromises(result: PromiseDecision, told: AboutPromises, p
         ? describePass(result)
         : describeOpen(open.map(nameOf), reasons, result, told);
   const notes = outcome === "failed" ? describeIsolation([result]) : describePause([result]);
-  const leaders = outcome === "passed" && told.isLeaderless ? ["No process ever leads, so it is no election."] : [];
+  const leaders =
+    outcome === "passed" && told.isLeaderless
+      ? ["No process ever leads, so it counts as no election. If it is one, add oneLeadsForGood() to its claims."]
+      : [];
   return [`${label} ${first}`, ...rest, ...leaders, ...notes, ...describeDeclarations([result])];
 }
 

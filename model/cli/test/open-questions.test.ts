@@ -54,13 +54,8 @@ describe("An election in which nobody ever leads", () => {
     expect(text).toMatch(/calm .*stuck/);
   });
 
-  test("fails the matrix with only claims of its own", async () => {
-    expect((await run("matrix", write(`always("fine", () => true)`, nobody), "--crisis calm")).status).toBe(1);
-  });
-
-  test("counts as no election if its leadership reads nothing, and the report says so", async () => {
-    const source = write(`always("fine", () => true)`, "leadership: () => ({ leader: null }),");
-    const { text } = await run("matrix", source, "--crisis calm");
+  test("counts as no election if it has only claims of its own, and the report says so", async () => {
+    const { text } = await run("matrix", write(`always("fine", () => true)`, nobody), "--crisis calm");
     expect(text).toContain("No process ever leads, so there are no columns for leaders and recovery.");
   });
 

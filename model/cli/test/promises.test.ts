@@ -3,10 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { always } from "../../../spec/claim.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { patched } from "../../museum/patch.ts";
 import type { PromiseDecision } from "../../promises/summary.ts";
-import { checkAllStates } from "../../testing/index.ts";
+import { checkAllStates, checkRuns } from "../../testing/index.ts";
 import { copyAlgorithm } from "../copy/copy.ts";
 import { writeDetector, writeMajority, writeMonarchy, writeSingleVote } from "./fixtures/elections.ts";
 import { type Checked, recorded, recordedAsJson } from "./fixtures/recorder.ts";
@@ -101,12 +102,6 @@ describe("An option that applies to one scenario, in a call that names none,", (
   });
 });
 
-test("A model whose leadership reads its state is an election, although nobody ever leads", async () => {
-  const reading = "leadership: (_, state) => ({ leader: state?.isLeader ? 1 : null })";
-  const result = await decide(writeMonarchy(ownClaim).replace("leadership: () => ({ leader: 1 })", reading));
-  expect([result.status, result.byClaim[recovery]?.verdict]).toEqual([1, "violated"]);
-});
-
 test("Implied claims give no pass if no written claim was tested", async () => {
   const source = writeMonarchy("oneLeaderPerEpoch(), oneLeadsForGood([])");
   const { status, text } = await run("check", source);
@@ -168,27 +163,44 @@ export const protocol = {
 
 describe("A claim outside the list of the model", () => {
   const lost = `always("lost", () => false)`;
+  const add = (keys: string): string => writeMonarchy(ownClaim).replace("protocol: {", keys);
+  const encoded = "plainState: { encode: (state) => state, decode: (data) => data }";
 
   test.each([
-    ["the key claims of the protocol", writeMonarchy("").replace("protocol: {", `protocol: { claims: [${lost}],`)],
-    ["the key liveness of the model", writeMonarchy(ownClaim).replace("protocol: {", `liveness: ${lost}, protocol: {`)],
-    ["the export properties", `${writeMonarchy("")} export const properties = [${lost}];`],
+    ["the protocol's key claims", add(`protocol: { claims: [${lost}],`)],
+    ["the protocol's key safety", add(`${encoded}, protocol: { safety: [${lost}],`)],
+    ["the model's key liveness", add(`liveness: ${lost}, protocol: {`)],
+    ["the export claims", `${writeMonarchy(ownClaim)} export const claims = [${lost}];`],
+    ["the export invariants", `${writeMonarchy("")} export const invariants = { first: ${lost} };`],
   ])("is refused in %s", async (place, source) => {
     const { status, text } = await run("check", source);
     expect(status).toBe(2);
-    expect(text).toContain(`${place} has a claim that would not be checked [key-unknown]`);
+    expect(text).toContain(`${place} has the claim "lost", which would not be checked [key-unknown]`);
   });
 
-  test("may be exported beside a model with claims, and is then named", async () => {
-    const source = `${writeMonarchy(ownClaim)} export const forTests = ${lost};`;
-    const { status, text } = await run("check", source, "--crisis", "calm");
-    expect(status).toBe(0);
-    expect(text).toContain("Not used: The exported claim forTests is not among the claims of the model.");
+  test("is refused by the functions for tests", () => {
+    const { model } = registry["bully"]!;
+    const stray = { ...model, invariants: [always("lost", () => false)] };
+    for (const check of [() => checkAllStates(stray), () => checkRuns(stray)])
+      expect(check).toThrow(`the model's key invariants has the claim "lost"`);
+  });
+
+  test("may belong to another model of the file", async () => {
+    const source = `${writeMonarchy(ownClaim)} export const other = { protocol: {}, claims: [${lost}] };`;
+    expect((await run("check", source, "--crisis", "calm")).status).toBe(0);
+  });
+
+  test("is no slip if the list has it, too, also through the getter of a class", async () => {
+    const source = writeMonarchy("").replace("export default", "const { protocol } =");
+    const rest = `export const one = ${lost}; export default new (class { protocol = protocol; get claims() { return [one]; } })();`;
+    expect((await decide(`${source} ${rest}`)).byClaim["lost"]?.verdict).toBe("violated");
   });
 });
 
-test("A model that names no leader is an election only if it has no claims of its own", async () => {
-  expect((await run("check", writeMonarchy(ownClaim, { hasLeader: false }))).text).toContain("it is no election");
+test("A model without leaders is an election only if it has no claims of its own", async () => {
+  expect((await run("check", writeMonarchy(ownClaim, { hasLeader: false }))).text).toContain(
+    "it counts as no election",
+  );
   expect(await decide(writeMonarchy(ownClaim, { hasLeader: false }))).toMatchObject({ status: 0, implied: [] });
   expect((await decide(writeMonarchy("atMostOneLeads()", { hasLeader: false }))).status).toBe(1);
   expect((await decide(writeMonarchy("", { hasLeader: false }))).status).toBe(1);
