@@ -450,9 +450,7 @@ test("An open claim changes the status only within its premises", async () => {
     return [{ ...state, term: state.term + Number(timer === "silence") }, setTimer("silence")];
   },`;
   const statusUnder = async (premises: string): Promise<number> => {
-    const file = save(
-      write(`atMostOneLeads(${premises})`, counting).replace("{ always,", "{ calm, always,") + untracked,
-    );
+    const file = save(write(`atMostOneLeads(${premises})`, counting) + untracked);
     const [status, , row] = await tabulate(`${file} --crisis calm --crisis partition --safe --max-states 100`);
     expect(row).toMatch(/undecided\)?$/);
     return status;
