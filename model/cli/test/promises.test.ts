@@ -342,7 +342,8 @@ describe("An election by majority", { tags: ["long", "gate"] }, () => {
     expect(status).toBe(0);
     expect(promises.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
     expect(promises.filter(({ claim }) => claim === recovery)).toHaveLength(8);
-    expect(promises.filter(({ claim, isForAll }) => claim === "one leader per epoch" && isForAll)).toHaveLength(13);
+    // No fault, and twelve kinds of fault. Each of three links can be the missing one.
+    expect(promises.filter(({ claim, isForAll }) => claim === "one leader per epoch" && isForAll)).toHaveLength(15);
   });
 
   const forgetful = writeMajority({ durable: "{ term: state.term }" });
