@@ -207,7 +207,7 @@ export const commands: readonly MeasuredCommand[] = [
     words: "until it reports a bug that needs a restart and a partition",
     endsAtViolation: true,
   },
-  { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
+  { name: "npx interregnum --all", words: "the whole matrix", isLong: true, mayBeOpen: true },
 ];
 
 /** Runs a command, `runs` times unless it is long. */
