@@ -74,11 +74,7 @@ const commands: readonly (readonly [line: string, status: number, parts: readonl
     0,
     [withinBounds, "1,584,306 states (16 initial), 10,544,821 transitions, depth 32"],
   ],
-  [
-    "check raft --crisis calm --nodes 4 --symmetry --relative-epochs --requests 0",
-    0,
-    ["✓ one leader per epoch: holds"],
-  ],
+  ["check raft --nodes 4 --symmetry --relative-epochs --requests 0", 0, ["✓ one leader per epoch: holds"]],
   [
     "check raft --nodes 2 --crashes 1 --restarts 1 --saturation 2 --claim one-leads-again-and-again",
     1,
@@ -95,7 +91,7 @@ const commands: readonly (readonly [line: string, status: number, parts: readonl
     [...recovers, "strategy decision diagrams, all states"],
   ],
   ["walks raft --nodes 5 --seeds 3 --walks 20 --steps 50", 0, ["one leader per epoch: undecided"]],
-  ["check bully --crisis calm --strategy depth --max-depth 200", 0, ["✓ at most one leads: holds"]],
+  ["check bully --strategy depth --max-depth 200", 0, ["✓ at most one leads: holds"]],
   // This violation lies beyond the default bounds.
   ["check raft-log --crisis slow-network --claim at-most-one-leads", 1, ["✗ at most one leads: violated"]],
   [

@@ -44,18 +44,18 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
       "Your own protocol, on a network that may lose one message.",
     ],
     ["interregnum check raft --losses 1 --relative-epochs", "All terms, without a bound."],
-    ["interregnum check raft --crisis calm --nodes 4 --symmetry", "Four processes, with fewer states to explore."],
+    ["interregnum check raft --nodes 4 --symmetry", "Four processes, with fewer states to explore."],
     [
       "interregnum check raft --crisis crash-and-return --saturation 2 --recovers",
       "Does it recover, even if the difference between terms grows without end?",
     ],
     [
-      "interregnum check raft --crisis calm --nodes 4 --symmetry --relative-epochs --requests 0",
+      "interregnum check raft --nodes 4 --symmetry --relative-epochs --requests 0",
       "Four processes, in all terms.",
     ],
     ["interregnum check bully --crisis slow-network --recovers", "Does one process lead again after the last fault?"],
     [
-      "interregnum check raft --crisis calm --reduction",
+      "interregnum check raft --reduction",
       "Fewer states: only one order of messages whose order has no effect.",
     ],
     [

@@ -46,7 +46,7 @@ describe("check --recovers", () => {
   });
 
   test("gives the same results for a built-in model by name and through a file", { tags: "long" }, async () => {
-    const options = ["--nodes", "2", "--relative-epochs", "--recovers", "--json"];
+    const options = ["--crisis", "calm", "--nodes", "2", "--relative-epochs", "--recovers", "--json"];
     for (const name of ["at-most-one-leads", "epochs-tell-leaders-apart", "one-leader-per-epoch"])
       options.push("--claim", name);
     const resultOf = async (argument: string): Promise<unknown> => {
