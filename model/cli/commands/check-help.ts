@@ -49,15 +49,9 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
       "interregnum check raft --crisis crash-and-return --saturation 2 --recovers",
       "Does it recover, even if the difference between terms grows without end?",
     ],
-    [
-      "interregnum check raft --nodes 4 --symmetry --relative-epochs --requests 0",
-      "Four processes, in all terms.",
-    ],
+    ["interregnum check raft --nodes 4 --symmetry --relative-epochs --requests 0", "Four processes, in all terms."],
     ["interregnum check bully --crisis slow-network --recovers", "Does one process lead again after the last fault?"],
-    [
-      "interregnum check raft --reduction",
-      "Fewer states: only one order of messages whose order has no effect.",
-    ],
+    ["interregnum check raft --reduction", "Fewer states: only one order of messages whose order has no effect."],
     [
       "interregnum check raft --nodes 7 --losses 3 --strategy walk --walks 50",
       "Random walks, since seven processes have too many states.",
