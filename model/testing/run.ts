@@ -100,7 +100,7 @@ export class Runs {
   /** @throws InputError if the model or an option is wrong */
   constructor(caller: string, given: unknown, options: RunOptions, moreRules: Rules = {}) {
     const model: Model = checkModel<Vocabulary>(given, caller);
-    refuseLostClaims(given, caller);
+    refuseLostClaims(given as object, caller);
     checkOptions(options, { ...rules, ...moreRules });
     this.unused = [
       ...readParameters(options.parameters, model),

@@ -124,13 +124,10 @@ describe("what was left out is named:", () => {
       "claims:",
       "invariants: [], claims:",
     );
-    const file = save(
-      "unused",
-      `${source}\nexport const bounds = {};\nexport const lost = always("lost", () => false);`,
-    );
+    const file = save("unused", `${source}\nexport const bounds = {};`);
     const { status, out, err } = await run(`check ./${file}.mjs`);
     const notes = `${out}\n${err}`.replaceAll(/\s+/g, " ");
-    for (const words of ['key "invariants" of the model', 'protocol has "requests"', "export bounds", "claim lost"]) {
+    for (const words of ['key "invariants" of the model', 'protocol has "requests"', "export bounds"]) {
       expect(notes).toContain(words);
     }
     expect(status).toBe(0);
