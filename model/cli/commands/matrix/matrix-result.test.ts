@@ -37,7 +37,7 @@ test.each([
   ],
   [/^Failed .* 1 promise is broken under leader crash; it can get stuck/, write(alone), twoRows],
   [
-    /^Passed \(exit status 0\): no promise is broken\. That covers 3 processes under the faults of these 2 rows\.$/,
+    /^Passed \(exit status 0\): no promise is broken\. That covers 3 processes under the faults of these 2 rows\. Its promise to recover was left out by --safe\.$/,
     write(alone),
     `${twoRows} --safe`,
   ],
