@@ -176,6 +176,15 @@ export function listMissingLinks(nodes: number): readonly (readonly Link[])[] {
   return [usualMissingLink, ...others].map((pair) => linksWithout(pair, nodes));
 }
 
+/** The other places of a missing link, unless the user has set the links. A user's processes need not be alike. */
+export function findOtherLinks(
+  { hazards }: Crisis,
+  { nodes = calmScenario.nodes, changes = {}, isOwn = false }: CrisisSetting,
+): readonly (readonly Link[])[] | undefined {
+  const isOpen = isOwn && hazards.includes("missing link") && changes.links === undefined && nodes <= mostNodes;
+  return isOpen ? listMissingLinks(nodes).slice(1) : undefined;
+}
+
 function linksWithout(missing: Link, nodes: number): readonly Link[] {
   return bothWays(listPairs(nodes).filter((pair) => `${pair}` !== `${missing}`));
 }

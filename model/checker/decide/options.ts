@@ -43,6 +43,12 @@ export interface DecideOptions extends ExploreOptions {
    */
   readonly fault?: OpenFault | undefined;
   /**
+   * The working links if the missing one lies elsewhere. They are tried, too.
+   *
+   * @internal
+   */
+  readonly otherLinks?: readonly Scenario["links"][] | undefined;
+  /**
    * Further scenarios for the hunt. Its first counterexample then ends the decision.
    *
    * @internal
@@ -148,6 +154,7 @@ export const decideKeys: readonly (keyof DecideOptions)[] = [
   "findsDeadEnd",
   "recorded",
   "fault",
+  "otherLinks",
   "mixtures",
   "isRecovery",
   "reportsLongRun",

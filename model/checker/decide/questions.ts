@@ -1,8 +1,9 @@
 /**
  * The scenarios of a decision. Each claim is a question in each of them, and all are listed before any search.
  *
- * A bug may need a request or a longer fault that the user has not asked for. So harder scenarios follow the given one,
- * like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a violation counts.
+ * A bug may need a request, a longer fault or another missing link than the user has asked for. So harder scenarios
+ * follow the given one, like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a
+ * violation counts.
  */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -16,7 +17,7 @@ import type { DecideOptions } from "./options.ts";
 
 /** A scenario in which the claims are asked. */
 export interface Rung {
-  readonly change: "none" | "requests" | "longer fault" | "more faults" | "more processes";
+  readonly change: "none" | "requests" | "longer fault" | "other link" | "more faults" | "more processes";
   readonly scenario: Scenario;
   readonly isRequired: boolean;
   /** The rung with one request fewer. A claim is searched here only once that has an answer. */
@@ -86,6 +87,7 @@ export function listRungs(model: Model, scenario: Scenario, options: DecideOptio
     given,
     ...asked,
     ...long.flatMap((ticks) => add("longer fault", { [budget]: ticks })),
+    ...(options.otherLinks ?? []).flatMap((links) => add("other link", { links })),
     ...sizes.flatMap((nodes) => add("more processes", { nodes })),
     ...(options.mixtures ?? []).map(({ isOptional, ...mixture }): Rung => {
       return { ...mixture, change: isOptional ? "more processes" : "more faults", isRequired: false };

@@ -157,7 +157,7 @@ export function lacksUsualLink({ links, nodes }: Scenario): boolean {
 function describeMissingLink(all: readonly Decision[]): readonly string[] {
   if (!all.some(({ scenario }) => lacksUsualLink(scenario))) return [];
   return [
-    "Only the link between processes 2 and 3 was missing. If your processes differ, for example by rank, run check with other links, such as --links 1-3,2-3 for three processes.",
+    "A yes covers only the missing link between processes 2 and 3. If your processes differ, for example by rank, run a plain check, or give other links, such as --links 1-3,2-3.",
   ];
 }
 

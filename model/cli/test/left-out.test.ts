@@ -156,7 +156,7 @@ test.each([6, 30])(
 
 test("matrix and docs say which link was missing", { tags: ["long", "gate"] }, async () => {
   const file = save("link", write(alone, writeBackup(1)));
-  const note = "Only the link between processes 2 and 3 was missing.";
+  const note = "A yes covers only the missing link between processes 2 and 3.";
   expect((await run(`matrix ${file} --crisis missing-link --safe --notes`)).out).toContain(note);
   expect((await run(`matrix ${file} --crisis calm --safe --notes`)).out).not.toContain(note);
   await run(`docs ${file} --crisis missing-link --out link`);

@@ -29,6 +29,12 @@ async function run(command: string, source: string, ...options: string[]): Promi
   return { status, text: `${out} ${err}`.replaceAll(/\s+/g, " ") };
 }
 
+async function writePage(source: string, crisis: string): Promise<string> {
+  const file = save(source);
+  await recorded(["docs", file, "--crisis", crisis], { directory });
+  return readFileSync(join(directory, "invariants", file.replace(/mjs$/, "md")), "utf8");
+}
+
 type Result = Checked & PromiseDecision;
 
 async function decide(source: string, ...options: string[]): Promise<Result> {
@@ -139,7 +145,7 @@ test("A pass of matrix --safe says that it has left out recovery", async () => {
   expect(text).toContain("Its promise to recover was left out by --safe.");
 });
 
-test("A claim under a missing link is asked for each link", async () => {
+describe("A claim that only one missing link breaks", () => {
   // Process 2 takes over if it hears no heartbeat of process 1. So only the link between these two matters.
   const source = `import { atMostOneLeads, missingLink, oneLeadsForGood, send, setTimer } from "interregnum";
 export const claims = [atMostOneLeads([missingLink]), oneLeadsForGood([])];
@@ -155,10 +161,38 @@ export const protocol = {
     return type === "timeout" ? [true] : [leads, setTimer("patience")];
   },
 };`;
-  expect((await run("check", source, "--crisis", "missing-link")).status).toBe(0);
-  const { status, text } = await run("check", source);
-  expect(status).toBe(1);
-  expect(text).toContain("“at most one leads” is violated under missing link.");
+
+  test("fails a plain check", async () => {
+    const { status, text } = await run("check", source);
+    expect(status).toBe(1);
+    expect(text).toContain("“at most one leads” is violated under missing link.");
+    expect(text).toContain("links 1–3, 2–3 only");
+  });
+
+  test("is violated on its page", async () => {
+    const page = await writePage(source, "missing-link");
+    expect(page).toContain("**Violated** under missing link.");
+    expect(page).toContain("It needs --links 1-3,2-3.");
+  });
+
+  test.each(["check", "matrix"])("fails %s under that crisis, which names the links", async (command) => {
+    const { status, text } = await run(command, source, "--crisis", "missing-link");
+    expect(status).toBe(1);
+    expect(text).toContain("--links 1-3,2-3");
+  });
+
+  test.each(["check", "matrix"])("passes %s if the user gives other links", async (command) => {
+    const options = ["--crisis", "missing-link", "--links", "1-2,1-3", ...(command === "matrix" ? ["--safe"] : [])];
+    expect((await run(command, source, ...options)).status).toBe(0);
+  });
+});
+
+test.each([
+  ["an implied promise", ownClaim],
+  ["under each fault", "oneLeadsForGood([calm])"],
+  ["checked, not promised", "oneLeadsForGood([])"],
+])("The row of a page on recovery says “%s”", async (standing, claim) => {
+  expect(await writePage(writeMonarchy(claim), "calm")).toContain(`[Recovery (${standing})]`);
 });
 
 describe("A claim outside the list of the model", () => {
