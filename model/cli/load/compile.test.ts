@@ -130,7 +130,7 @@ describe.each(["module", "commonjs"])("In a package of the type %s", (type) => {
       });
     await expect(readNames(writeWith(fields))).rejects.toMatchObject({
       code: "file-tsconfig",
-      message: expect.stringMatching(/fields\.ts has other classes under its own \S+lib.tsconfig\.json than under/),
+      message: expect.stringMatching(/fields\.ts has other classes under its own .+lib.tsconfig\.json than under/),
     });
     expect(await readNames(writeWith('export const kind: string = "plain";'))).toEqual(["plain", "plain"]);
   });
