@@ -6,9 +6,16 @@
  * INTERREGNUM_RUNS.
  */
 import fc from "fast-check";
-import { TestRunner } from "vitest";
+import { beforeEach, TestRunner } from "vitest";
 
-fc.configureGlobal({ seed: Number(process.env["INTERREGNUM_SEED"] ?? 1979) });
+const usualSeed = 1979;
+const seed = Number(process.env["INTERREGNUM_SEED"] ?? usualSeed);
+fc.configureGlobal({ seed });
+
+// A test is only repeated if its seed has drawn too few cases of some kind.
+beforeEach(({ task }) => {
+  fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: task.result?.retryCount ? usualSeed : seed });
+});
 
 // Without the long tests, as in `npm test`, the random tests are short, too.
 if (!TestRunner.matchesTags(["long"])) process.env["INTERREGNUM_RUNS"] ??= "50";

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { plainExports } from "./plain-exports.ts";
+import { hadTooFew } from "./runs.ts";
 
 /**
  * The test files that use the scheduler. Each of its checks starts a debugger, which reads all modules that the worker
@@ -36,6 +37,7 @@ export default defineConfig({
     update: "none",
     // Many tests provoke warnings, which would bury a failure.
     silent: "passed-only",
+    retry: { count: 1, condition: hadTooFew },
     sequence: { sequencer: ScheduledFirst },
     // With `npm test`, the test files of a worker share their modules (`--no-isolate`), which saves two
     // fifths of the time, and the long tests are left out.

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../.config/runs.ts";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { recoverable } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -119,7 +119,7 @@ test("a file with any manual change to its trace is refused", { tags: "random" }
     }),
     { numRuns: numRuns * 2 },
   );
-  expect(refused).toBeGreaterThan(0);
+  expect(refused, tooFew()).toBeGreaterThan(0);
 });
 
 describe("the error for a refused file", () => {

@@ -2,7 +2,7 @@
 /** Compares the rewritten script with the plain one on random functions, and tests the invariant of `sealed.ts` on them. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../.config/runs.ts";
 import { tolerance } from "../needs.ts";
 import { Place } from "../places.ts";
 import { type Form, noteUses, peek, seal, Uses } from "../sealed.ts";
@@ -53,7 +53,7 @@ test("with sealed numbers, it has them too, unless it notes an obstacle", () => 
     }
   });
   fc.assert(property, { numRuns });
-  expect(Math.min(seen.followed, seen.refused)).toBeGreaterThan(numRuns / 4);
+  expect(Math.min(seen.followed, seen.refused), tooFew()).toBeGreaterThan(numRuns / 4);
 });
 
 const tried = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 13, 57, 58, 1000];
@@ -110,5 +110,5 @@ test.each([
     }
   });
   fc.assert(property, { numRuns });
-  expect(compared).toBeGreaterThan(100 * numRuns);
+  expect(compared, tooFew()).toBeGreaterThan(100 * numRuns);
 });

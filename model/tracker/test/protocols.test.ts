@@ -1,7 +1,7 @@
 /** Compares the tracked graph with a plain search on random protocols: a yes never contradicts a run with real terms. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../.config/runs.ts";
 import type { Scenario } from "../../checker/index.ts";
 import type { Sketch } from "./toys.ts";
 import { ask, listViolated, pair, trackToy } from "./tracked.ts";
@@ -71,5 +71,5 @@ test("no claim gets a yes that a run with terms up to 24 violates", { tags: "ran
   };
   await fc.assert(property, { numRuns, endOnFailure: true, examples: [[example, pair]] });
   // Without both answers, the comparison could not fail.
-  expect(Math.min(seen.yeses, seen.violated)).toBeGreaterThan(Math.floor(numRuns / 10));
+  expect(Math.min(seen.yeses, seen.violated), tooFew()).toBeGreaterThan(Math.floor(numRuns / 10));
 });

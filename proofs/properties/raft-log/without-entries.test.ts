@@ -1,6 +1,7 @@
 /** Compares Raft with an empty log to Raft without a log: the elections must be the same, step by step. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { tooFew } from "../../../.config/runs.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { raft } from "../../../impl/algorithms/raft/raft.ts";
 import { raftLog } from "../../../impl/algorithms/raft-log/raft-log.ts";
@@ -68,5 +69,5 @@ test("if nothing is written, every step is the same as in Raft, with the same ef
     ),
     { numRuns: 100 },
   );
-  expect(led).toBeGreaterThan(50);
+  expect(led, tooFew()).toBeGreaterThan(50);
 });

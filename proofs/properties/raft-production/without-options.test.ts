@@ -1,6 +1,7 @@
 /** Compares Raft with every option off to plain Raft: the states and effects must be the same, step by step. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { tooFew } from "../../../.config/runs.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { raft } from "../../../impl/algorithms/raft/raft.ts";
 import { plainParameters } from "../../../impl/algorithms/raft-production/cluster.ts";
@@ -64,5 +65,5 @@ test("with every option off, every step is the same as in Raft, with the same ef
     }),
     { numRuns: 1000 },
   );
-  expect(led).toBeGreaterThan(50);
+  expect(led, tooFew()).toBeGreaterThan(50);
 });

@@ -2,6 +2,7 @@
 /** The advisory locks of `interregnum/testing` answer the same random statements as a real PostgreSQL. */
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { tooFew } from "../../../../.config/runs.ts";
 import { checkElection, type FakePg, type FakePgClient, fakePostgres } from "../../../../model/testing/index.ts";
 import { client } from "./servers/kind.ts";
 import { postgresKinds } from "./servers/kinds/postgres.ts";
@@ -126,6 +127,6 @@ describe.skipIf(postgresKinds.some(isPassedOver))("The fake PostgreSQL", () => {
       },
     );
     await fc.assert(property, { numRuns: 40, endOnFailure: true });
-    expect(waits).toBeGreaterThan(0);
+    expect(waits, tooFew()).toBeGreaterThan(0);
   });
 });

@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { type Claim, livenessKinds } from "../../../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";
 import { oneLeadsForGood } from "../../../../spec/claims/recovery.ts";
@@ -88,8 +88,8 @@ function compare(claims: fc.Arbitrary<readonly Claim<Moded>[]>, refute: Oracle):
   });
   fc.assert(property, { numRuns, endOnFailure: true });
   // Without both answers, the comparison could not fail.
-  expect(tally.count("yes")).toBeGreaterThanOrEqual(numRuns);
-  expect(tally.count("refuted")).toBeGreaterThanOrEqual(Math.floor(numRuns / 2));
+  expect(tally.count("yes"), tooFew()).toBeGreaterThanOrEqual(numRuns);
+  expect(tally.count("refuted"), tooFew()).toBeGreaterThanOrEqual(Math.floor(numRuns / 2));
   return tally;
 }
 

@@ -1,7 +1,7 @@
 /** The verdict on a claim depends only on what the claim says. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { fixedCases } from "./fixed-cases.ts";
 import { arbitraryCase, type Case } from "./random-case.ts";
 import { type Answer, askDiagrams, askEveryEntry, askInEveryForm, askNaively, askOtherSearches } from "./ways-in.ts";
@@ -48,16 +48,16 @@ async function compare(given: Case): Promise<readonly Answer[]> {
 function expectCoverage(cases: readonly (readonly Answer[])[]): void {
   const ofClaims = cases.flatMap(groupByClaim);
   const decidedClaims = ofClaims.filter((answers) => answers.some(isDecided));
-  expect(decidedClaims.length / ofClaims.length).toBeGreaterThan(0.5);
+  expect(decidedClaims.length / ofClaims.length, tooFew("decided")).toBeGreaterThan(0.5);
 
   // The first answer is that of the naive checker. If the bounds leave it open, most ways must stay open, too.
   const decidable = ofClaims.filter(([naive]) => isDecided(naive!)).flat();
   for (const way of new Set(decidable.map((answer) => answer.way))) {
     const own = decidable.filter((answer) => answer.way === way);
     const verdicts = own.filter(isDecided).map(({ verdict }) => verdict);
-    expect(verdicts.length / own.length, way).toBeGreaterThan(0.7);
+    expect(verdicts.length / own.length, tooFew(way)).toBeGreaterThan(0.7);
     // A few answers can be alike by chance.
-    if (own.length >= 20) expect(new Set(verdicts), way).toEqual(new Set(["holds", "violated"]));
+    if (own.length >= 20) expect(new Set(verdicts), tooFew(way)).toEqual(new Set(["holds", "violated"]));
   }
 
   const searches = new Set(cases.flat().map(({ decidedBy }) => decidedBy));

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { alwaysEventually, eventually, eventuallyAlways, leadsTo, recoverable } from "../../../../spec/claim.ts";
 import { type Fairness, fair, unfair } from "../../../../spec/fairness.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -48,7 +48,7 @@ test("every counterexample still violates its claim when it is replayed, and is 
     }),
     { numRuns: runs },
   );
-  expect(doubted).toBeGreaterThan(runs / 4);
+  expect(doubted, tooFew()).toBeGreaterThan(runs / 4);
 });
 
 test("a run that was found without fairness is doubted under a fairness exactly if the naive rules call it unfair", {
@@ -79,7 +79,7 @@ test("a run that was found without fairness is doubted under a fairness exactly 
     ),
     { numRuns: runs },
   );
-  expect(Math.min(came.paid, came.owed)).toBeGreaterThan(runs / 20);
+  expect(Math.min(came.paid, came.owed), tooFew()).toBeGreaterThan(runs / 20);
 });
 
 function isFair(look: () => void): boolean {

@@ -1,7 +1,7 @@
 /** Compares where fair runs can stay forever with the definition, by trying every set of states. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { fairCycles } from "../../liveness/fair-cycles.ts";
 import {
   arbitrarySmallGraph,
@@ -38,8 +38,8 @@ test("fair runs can stay exactly in the sets of states that are fair by the defi
     { numRuns: runs },
   );
   const { rising, ...often } = came;
-  for (const [how, count] of Object.entries(often)) expect(count, how).toBeGreaterThan(runs / 20);
-  expect(rising).toBeGreaterThan(runs / 1_000);
+  for (const [how, count] of Object.entries(often)) expect(count, tooFew(how)).toBeGreaterThan(runs / 20);
+  expect(rising, tooFew()).toBeGreaterThan(runs / 1_000);
 });
 
 test("each component is fair as a whole, and its dead edges are those of random steps that could leave it", {

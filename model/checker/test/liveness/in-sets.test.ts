@@ -1,7 +1,7 @@
 /** Compares the verdicts of decision diagrams on claims about infinite runs with those of the graph of all states. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { alwaysEventually, type Claim, eventuallyAlways, isLiveness, recoverable } from "../../../../spec/claim.ts";
 import { noRefusedLeaderStays } from "../../../../spec/claims/fencing.ts";
 import { send, setTimer } from "../../../../spec/effect.ts";
@@ -156,7 +156,7 @@ describe("diagrams and the graph agree", { tags: "random" }, () => {
       }),
       { numRuns: Math.max(100, Math.ceil(runs / 5)) },
     );
-    expect(Math.min(seen.withWay, seen.without)).toBeGreaterThan(0);
+    expect(Math.min(seen.withWay, seen.without), tooFew()).toBeGreaterThan(0);
   });
 
   test("with relative epochs, also in a history variable", { tags: "long" }, () => {

@@ -1,7 +1,7 @@
 /** Compares the repeated part of counterexamples with the definition of a fair run, from every state that has one. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { fairCycles } from "../../liveness/fair-cycles.ts";
 import { fairCycle } from "../../liveness/lasso.ts";
 import {
@@ -52,5 +52,5 @@ test("a cycle leads back to its start, stays within its states, is fair, and has
     }),
     { numRuns: runs },
   );
-  for (const [how, count] of Object.entries(came)) expect(count, how).toBeGreaterThan(runs / 1_000);
+  for (const [how, count] of Object.entries(came)) expect(count, tooFew(how)).toBeGreaterThan(runs / 1_000);
 });

@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import {
   eventually,
@@ -45,7 +45,7 @@ test("the explorer and the naive implementation agree on every verdict and on th
     }),
     { numRuns: runs },
   );
-  expect(past).toBeGreaterThan(runs / 250);
+  expect(past, tooFew()).toBeGreaterThan(runs / 250);
 });
 
 /** Whether process 1 no longer waits, or no partition is in force. */
@@ -106,7 +106,7 @@ test("they agree on games of chance, some of which end well almost surely but no
     }),
     { numRuns: Math.ceil(runs / 4) },
   );
-  expect(lucky).toBeGreaterThan(runs / 200);
+  expect(lucky, tooFew()).toBeGreaterThan(runs / 200);
 });
 
 describe("random claims over endless runs", { tags: "long" }, () => {

@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { eventuallyAlways } from "../../../../spec/claim.ts";
 import { setTimer } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -37,7 +37,7 @@ class Seen {
 
   expectEach(least: number): void {
     for (const what of ["last fault", "start", "endless", "late", "at once", "never disturbed", "disturbed"]) {
-      expect(this.#counts.get(what) ?? 0, what).toBeGreaterThan(least);
+      expect(this.#counts.get(what) ?? 0, tooFew(what)).toBeGreaterThan(least);
     }
   }
 }

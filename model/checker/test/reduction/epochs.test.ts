@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { always, everyStep } from "../../../../spec/claim.ts";
 import type { History } from "../../../../spec/history.ts";
@@ -95,7 +95,7 @@ describe("random protocols of epochs", () => {
       // Without time, the epochs drift apart until the bound cuts them off. An example counts as a run.
       { numRuns: 1 + Math.ceil(runs / 5), examples: [[rising, { ...pair, timing: "asynchronous" }]] },
     );
-    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(leastCases);
+    expect(Math.min(...Object.values(seen)), tooFew()).toBeGreaterThanOrEqual(leastCases);
   });
 
   test("have the same ones if epochs may only be shifted by multiples of a period", { tags: "random" }, () => {
@@ -116,7 +116,7 @@ describe("random protocols of epochs", () => {
       }),
       { numRuns: 1 + Math.ceil(runs / 10), examples: [[rising, pair, 2]] },
     );
-    expect(higher).toBeGreaterThanOrEqual(leastCases);
+    expect(higher, tooFew()).toBeGreaterThanOrEqual(leastCases);
   });
 
   test("recover exactly if they recover with epochs on a clock that tells them apart", { tags: "random" }, () => {
@@ -149,7 +149,7 @@ describe("random protocols of epochs", () => {
         ],
       },
     );
-    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(leastCases);
+    expect(Math.min(...Object.values(seen)), tooFew()).toBeGreaterThanOrEqual(leastCases);
   });
 });
 

@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type Exploration, explore, InputError, type Scenario } from "../../index.ts";
@@ -83,7 +83,7 @@ describe("random protocols", () => {
       }),
       { numRuns: runs },
     );
-    expect(smaller).toBeGreaterThan(runs / 10);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 10);
   });
 
   test("with claims about messages are refused, or have the verdicts of the naive explorer", {
@@ -105,7 +105,7 @@ describe("random protocols", () => {
       }),
       { numRuns: Math.ceil(runs / 5) },
     );
-    expect(refused).toBeGreaterThan(runs / 20);
+    expect(refused, tooFew()).toBeGreaterThan(runs / 20);
   });
 });
 
@@ -130,7 +130,7 @@ describe("every silent transition of a random protocol", () => {
       }),
       { numRuns: 3 * samples },
     );
-    expect(tried).toBeGreaterThan(15 * samples);
+    expect(tried, tooFew()).toBeGreaterThan(15 * samples);
   });
 
   test("commutes with the loss of a message that a process sends to itself again", () => {

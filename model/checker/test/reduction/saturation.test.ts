@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { alwaysEventually, eventually, eventuallyAlways, type LivenessClaim, leadsTo } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { World } from "../../../../spec/world.ts";
@@ -143,7 +143,7 @@ test("no claim holds that a naive exploration with the real epochs violates", {
     { numRuns: Math.ceil(runs / 4) },
   );
   // Without both answers, the comparison could not fail.
-  expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(Math.floor(runs / 25));
+  expect(Math.min(...Object.values(seen)), tooFew()).toBeGreaterThanOrEqual(Math.floor(runs / 25));
 });
 
 test("a violation is a fair run with the real epochs, and no finer search contradicts it", { tags: "long" }, () => {
@@ -162,5 +162,5 @@ test("a violation is a fair run with the real epochs, and no finer search contra
     }),
     { numRuns: 15 },
   );
-  expect(drifting).toBeGreaterThan(0);
+  expect(drifting, tooFew()).toBeGreaterThan(0);
 });

@@ -1,7 +1,7 @@
 /** Each reduction must show claims the values of the naive explorer, as far as it promises. See `probes.ts`. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { livenessKinds } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
@@ -102,7 +102,7 @@ describe("random protocols", { tags: "random" }, () => {
       }),
       { numRuns: runs },
     );
-    expect(smaller).toBeGreaterThan(runs / 4);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 4);
   });
 
   test("show the same values with relative epochs, up to a shift of all epochs", { tags: "long" }, () => {
@@ -117,7 +117,7 @@ describe("random protocols", { tags: "random" }, () => {
       }),
       { numRuns: runs },
     );
-    expect(smaller).toBeGreaterThan(runs / 10);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 10);
   });
 
   test("show the same values in rounds if the first fault has one victim, up to the names of processes", () => {
@@ -138,7 +138,7 @@ describe("random protocols", { tags: "random" }, () => {
       }),
       { numRuns: Math.ceil(runs / 5) },
     );
-    expect(smaller).toBeGreaterThan(runs / 50);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 50);
   });
 
   test("show at least the values of their first steps if gaps between epochs are merged", () => {
@@ -173,7 +173,7 @@ describe("random protocols", { tags: "random" }, () => {
       }),
       { numRuns: runs },
     );
-    expect(smaller).toBeGreaterThan(runs / 10);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 10);
   });
 });
 

@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { leadersAreUpToDate } from "../../../../spec/algorithms/raft/claims.ts";
 import type { Raft } from "../../../../spec/algorithms/raft/vocabulary.ts";
@@ -100,8 +100,8 @@ describe("random protocols of names and epochs", () => {
       { numRuns: Math.ceil(runs / 6) + 1, examples: [[restless, { ...calmScenario, nodes: 2 }]] },
     );
     const { fewerStill, ...often } = seen;
-    expect(Math.min(...Object.values(often)), JSON.stringify(seen)).toBeGreaterThan(Math.floor(runs / 100));
-    expect(fewerStill).toBeGreaterThan(0);
+    expect(Math.min(...Object.values(often)), tooFew(JSON.stringify(seen))).toBeGreaterThan(Math.floor(runs / 100));
+    expect(fewerStill, tooFew()).toBeGreaterThan(0);
   });
 
   test.each([
@@ -208,7 +208,7 @@ describe("whether something can be reached from every state", () => {
       }),
       { numRuns: Math.ceil(runs / 6) },
     );
-    expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(0);
+    expect(Math.min(...Object.values(seen)), tooFew(JSON.stringify(seen))).toBeGreaterThan(0);
   });
 
   test("is refused with symmetry if there are also claims about fair runs", () => {

@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { never } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Rename } from "../../../../spec/symmetry.ts";
@@ -85,7 +85,7 @@ describe("random symmetric protocols", () => {
       }),
       { numRuns: Math.ceil(runs / 3) },
     );
-    expect(reduced).toBeGreaterThan(runs / 10);
+    expect(reduced, tooFew()).toBeGreaterThan(runs / 10);
   });
 });
 
@@ -143,9 +143,9 @@ test("a protocol that is declared symmetric, whether it is or not, is refused or
     { examples, numRuns: examples.length + Math.max(120, Math.ceil(runs / 2)) },
   );
   // Both cases must occur, or this test would say nothing.
-  expect(explored).toBeGreaterThan(0);
+  expect(explored, tooFew()).toBeGreaterThan(0);
   for (const code of ["symmetry-protocol", "symmetry-claim", "symmetry-links", "symmetry-torn"])
-    expect(refused.get(code), code).toBeGreaterThan(0);
+    expect(refused.get(code) ?? 0, tooFew(code)).toBeGreaterThan(0);
 });
 
 const renamings = new Map<unknown, unknown>();

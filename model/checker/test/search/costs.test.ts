@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { World } from "../../../../spec/world.ts";
 import { type Cost, type Costs, calmScenario, costs, InputError, type Trace } from "../../index.ts";
@@ -50,9 +50,9 @@ test("the explorer and the naive implementation agree on the highest and lowest 
     { numRuns: manyRuns },
   );
   for (const kind of ["exact", "unbounded", "open", "never"]) {
-    expect(seen.get(`messages ${kind}`) ?? 0, kind).toBeGreaterThan(manyRuns / 60);
+    expect(seen.get(`messages ${kind}`) ?? 0, tooFew(kind)).toBeGreaterThan(manyRuns / 60);
   }
-  expect(seen.get("ticks exact") ?? 0).toBeGreaterThan(manyRuns / 400);
+  expect(seen.get("ticks exact") ?? 0, tooFew()).toBeGreaterThan(manyRuns / 400);
 });
 
 /** Scenarios that a reduction accepts, without the rarer faults, which leave few transitions silent. */
@@ -108,10 +108,11 @@ test("with a reduction they agree on the highest cost, on whether it is bounded,
     }),
     { numRuns: manyRuns },
   );
-  expect(smaller).toBeGreaterThan(manyRuns / 10);
-  expect(ended).toBeGreaterThan(manyRuns / 80);
-  expect(dearerThanLeast).toBeGreaterThan(manyRuns / 40);
-  for (const kind of ["exact", "unbounded", "open"]) expect(seen.get(kind) ?? 0, kind).toBeGreaterThan(manyRuns / 80);
+  expect(smaller, tooFew()).toBeGreaterThan(manyRuns / 10);
+  expect(ended, tooFew()).toBeGreaterThan(manyRuns / 80);
+  expect(dearerThanLeast, tooFew()).toBeGreaterThan(manyRuns / 40);
+  for (const kind of ["exact", "unbounded", "open"])
+    expect(seen.get(kind) ?? 0, tooFew(kind)).toBeGreaterThan(manyRuns / 80);
 });
 
 test("they agree on games that cost time only", { tags: ["random", "long"] }, () => {
@@ -127,8 +128,8 @@ test("they agree on games that cost time only", { tags: ["random", "long"] }, ()
     // Only one game in 25 has an exact cost, so a seed may draw few of them.
     { numRuns: manyRuns, examples: [1, 2, 3].map((goal): [Model<Game>, number] => [ladder, goal]) },
   );
-  expect(seen.get("exact")).toBeGreaterThanOrEqual(3);
-  expect(seen.get("unbounded")).toBeGreaterThan(manyRuns / 40);
+  expect(seen.get("exact") ?? 0, tooFew()).toBeGreaterThanOrEqual(3);
+  expect(seen.get("unbounded") ?? 0, tooFew()).toBeGreaterThan(manyRuns / 40);
 });
 
 test("every schedule that is shown is a run of the naive explorer, has the reported cost, and repeats if it says so", {

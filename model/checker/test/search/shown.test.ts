@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { everyStep, monotone } from "../../../../spec/claim.ts";
 import { send } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -109,7 +109,7 @@ function expectShownAlike(
     }),
     { numRuns: Math.ceil(numRuns) },
   );
-  expect(values).toBeGreaterThan(4 * numRuns);
+  expect(values, tooFew()).toBeGreaterThan(4 * numRuns);
 }
 
 describe("random protocols show the values of the naive explorer", { tags: "random" }, () => {

@@ -6,7 +6,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, exploring, type Scenario } from "../../index.ts";
 import type { Budgets } from "../../semantics/scenario.ts";
@@ -120,7 +120,7 @@ describe("every strategy and every reduction decides what the plain search decid
       }),
       { numRuns: runs },
     );
-    expect(smaller).toBeGreaterThan(runs / 10);
+    expect(smaller, tooFew()).toBeGreaterThan(runs / 10);
   });
 });
 
@@ -143,5 +143,5 @@ test("every silent transition commutes with all that can happen before it, with 
     ),
     { numRuns: 4 * runs },
   );
-  expect(tried).toBeGreaterThan(20 * runs);
+  expect(tried, tooFew()).toBeGreaterThan(20 * runs);
 });

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { tooFew } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import type { Raft } from "../../../../spec/algorithms/raft/vocabulary.ts";
 import { votes } from "../../../../spec/algorithms/raft/votes.ts";
@@ -60,5 +61,5 @@ test("claims that read different parts of a state are decided as if no answer we
     }),
     { seed: 1, numRuns: 20, examples: [[historyAndLeader]] },
   );
-  expect(depths.size).toBeGreaterThan(8);
+  expect(depths.size, tooFew()).toBeGreaterThan(8);
 });

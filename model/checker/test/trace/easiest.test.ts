@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { anyModel } from "../../../catalogue/registry.ts";
 import { type Action, canonical, explore, type Scenario, type Trace } from "../../index.ts";
@@ -87,8 +87,8 @@ test("no other shortest run has fewer processes, or as many with fewer switches 
     }),
     { numRuns },
   );
-  expect(compared).toBeGreaterThan(0);
-  expect(chosen).toBeGreaterThan(0);
+  expect(compared, tooFew()).toBeGreaterThan(0);
+  expect(chosen, tooFew()).toBeGreaterThan(0);
 });
 
 test("the same exploration chooses the same trace", { tags: "random" }, () => {

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { canonical, explore, retake, type StrategyOptions, scheduleOf } from "../../index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-protocol.ts";
 
@@ -55,7 +55,7 @@ test("an impossible step is refused, with its number", { tags: "random" }, () =>
     }),
     { numRuns },
   );
-  expect(refused).toBeGreaterThan(0);
+  expect(refused, tooFew()).toBeGreaterThan(0);
 });
 
 test.each(strategies.slice(1))(
@@ -81,6 +81,6 @@ test.each(strategies.slice(1))(
       }),
       { numRuns },
     );
-    expect(left).toBeGreaterThan(0);
+    expect(left, tooFew()).toBeGreaterThan(0);
   },
 );

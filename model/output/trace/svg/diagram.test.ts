@@ -1,7 +1,7 @@
 import { XmlElement } from "@rgrove/parse-xml";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { countRuns } from "../../../../.config/runs.ts";
+import { countRuns, tooFew } from "../../../../.config/runs.ts";
 import { calmScenario, explore, type Trace } from "../../../checker/index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../../../checker/test/generators/random-protocol.ts";
 import { elementsOf, readXml } from "../../../checker/test/support/well-formed.ts";
@@ -53,7 +53,7 @@ test("every trace of every random protocol is drawn as well-formed XML, in numbe
     }),
     { numRuns },
   );
-  expect(drawn).toBeGreaterThan(0);
+  expect(drawn, tooFew()).toBeGreaterThan(0);
 });
 
 describe("the diagram of two leaders", () => {
