@@ -176,13 +176,13 @@ export function listMissingLinks(nodes: number): readonly (readonly Link[])[] {
   return [usualMissingLink, ...others].map((pair) => linksWithout(pair, nodes));
 }
 
-/** The other places of a missing link, unless the user has set the links. A user's processes need not be alike. */
-export function findOtherLinks(
+/** The places of a missing link, unless the user has set the links. A user's processes need not be alike. */
+export function findLinkPlacements(
   { hazards }: Crisis,
   { nodes = calmScenario.nodes, changes = {}, isOwn = false }: CrisisSetting,
 ): readonly (readonly Link[])[] | undefined {
   const isOpen = isOwn && hazards.includes("missing link") && changes.links === undefined && nodes <= mostNodes;
-  return isOpen ? listMissingLinks(nodes).slice(1) : undefined;
+  return isOpen ? listMissingLinks(nodes) : undefined;
 }
 
 function linksWithout(missing: Link, nodes: number): readonly Link[] {

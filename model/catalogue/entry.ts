@@ -36,8 +36,8 @@ export interface Entry {
   readonly cell?: Entry | undefined;
   /** The fault of such an entry whose ticks the user has not set. */
   readonly fault?: OpenFault | undefined;
-  /** The working links for each other place of its missing link. */
-  readonly otherLinks?: readonly Scenario["links"][] | undefined;
+  /** The working links for each place of its missing link. */
+  readonly linkPlacements?: readonly Scenario["links"][] | undefined;
   /** Set if the options have removed the fault of such an entry. It is then not explored, and has no answer. */
   readonly missingFault?: MissingFault | undefined;
   /** While such an entry is decided: what the searches of its protocol have learned. */

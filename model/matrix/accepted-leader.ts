@@ -119,9 +119,11 @@ function readGraphs(
   const most = Math.min(...standIns.map(({ withRequests }) => withRequests?.withinBounds ?? 0));
   for (let requests = most; requests >= Math.min(1, most); requests--) {
     const asked = { ...scenario, requests: Math.max(scenario.requests, requests) };
-    const verdicts = options.graphs?.read({ model, scenario: asked, claims: refused, options })?.search.verdicts ?? [];
-    const holding = verdicts.filter(({ notTested }) => notTested === undefined);
-    if (holding.length === refused.length) return { bounds: {}, requests };
+    const holdsWith = (links: Scenario["links"]): boolean => {
+      const answer = options.graphs?.read({ model, scenario: { ...asked, links }, claims: refused, options });
+      return answer?.search.verdicts.filter(({ notTested }) => notTested === undefined).length === refused.length;
+    };
+    if ((options.linkPlacements ?? [scenario.links]).every(holdsWith)) return { bounds: {}, requests };
   }
   return null;
 }
@@ -129,6 +131,7 @@ function readGraphs(
 /** Decides whether every epoch that had a leader stays known; `null` if that is false or undecided. */
 function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Generator<Progress, Known | null> {
   const { model, scenario } = question;
+  const { linkPlacements } = question.options;
   const { parameters, signal, memory, effort = "check", maxStates: limit = usualStatesOfACell } = question.options;
   // In a matrix, this search keeps to the effort of the others.
   const isLow = effort === "glance" || (effort === "cell" && limit < usualStatesOfACell);
@@ -143,7 +146,7 @@ function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Gener
       asked,
       { ...scenario, bounds },
       {
-        ...{ parameters, triesRequests, ...(signal && { signal }), ...(memory && { memory }) },
+        ...{ parameters, triesRequests, linkPlacements, ...(signal && { signal }), ...(memory && { memory }) },
         ...(!hasBounds && { relativeEpochs: true, maxStates }),
         ...(effort !== "check" && { maxStates }),
       },

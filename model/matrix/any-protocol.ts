@@ -5,8 +5,8 @@ import type { Model } from "../../spec/model.ts";
 import {
   type FurtherCrisis,
   findCrisis,
+  findLinkPlacements,
   findOpenFault,
-  findOtherLinks,
   furtherCrises,
   listCrises,
   scenarioOf,
@@ -77,7 +77,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { ab
         given: Object.keys(changes),
         cell: protocol.isAsRecorded === true ? findRecorded(name, crisis.name) : undefined,
         fault: findOpenFault(scenario, setting),
-        otherLinks: findOtherLinks(crisis, setting),
+        linkPlacements: findLinkPlacements(crisis, setting),
         missingFault: findMissingFault(crisis, scenario, model, restarts, { parameters, signal }),
         parameters,
         model: asked,

@@ -8,7 +8,7 @@ import type { DecideOptions, Limits } from "../checker/index.ts";
 /** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
 export function chooseOptions(
   { claims: asked }: Model,
-  { scenario, parameters, given = [], facts, graphs, fault, otherLinks, cell, recorded }: Entry,
+  { scenario, parameters, given = [], facts, graphs, fault, linkPlacements, cell, recorded }: Entry,
   limits: Limits,
   { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
 ): DecideOptions {
@@ -18,7 +18,7 @@ export function chooseOptions(
   const { fitted, effort: lowered } = fitCommand(hasPage ? cell : undefined, { scenario, claims, isRecovery });
   const effort = keepsLimit || (lowered !== undefined && !isRecovery) ? "glance" : "cell";
   const triesRequests = !given.includes("requests");
-  return { ...limits, parameters, fault, otherLinks, isRecovery, triesRequests, graphs, facts, effort, fitted };
+  return { ...limits, parameters, fault, linkPlacements, isRecovery, triesRequests, graphs, facts, effort, fitted };
 }
 
 /** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */

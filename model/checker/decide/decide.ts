@@ -17,6 +17,7 @@ import { areAlike } from "./facts.ts";
 import { Inquiry } from "./inquiry.ts";
 import { addNotes, noteGrowth } from "./notes.ts";
 import { type DecideOptions, decideKeys } from "./options.ts";
+import { decideOtherLinks } from "./other-links.ts";
 import { followPlan } from "./plan.ts";
 import { decidePromises, isPartlyPromised } from "./store-promises.ts";
 import { addTrial } from "./trial.ts";
@@ -68,17 +69,29 @@ export function* answering<V extends Vocabulary>(
   const unknown = readInput(complete, scenario, options, "decide", decideKeys);
   checkScenario(complete, scenario);
   checkLimits(options);
-  // The first violation of such a claim may break no promise, and the other claims still need their verdicts.
-  const hasParts = complete.claims.some((claim) => isPartlyPromised(claim, scenario, complete, options.fairness));
-  const forWhole = hasParts ? { ...options, endAtViolation: false } : options;
-  const whole = yield* inquire(new Inquiry(complete, dropOptions(scenario), forWhole));
-  // The files, the threads and the page belong to the whole scenario.
-  const { claims, checkpoints, resume, disk, crew, profile, fitted, onVerdicts, ...forParts } = forWhole;
-  const decision = yield* decidePromises(complete, whole, options, (promised, part, fairness) =>
-    inquire(new Inquiry(promised, part, { ...forParts, fairness, symmetry: false })),
+  const given = yield* decideScenario(complete, dropOptions(scenario), options);
+  const forOthers = { ...narrowToPart(options), linkPlacements: undefined };
+  const decision = yield* decideOtherLinks(complete, given, options, (asked, part) =>
+    decideScenario(asked, part, forOthers),
   );
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
   return { ...decision, ...(unused.length > 0 && { unused }) };
+}
+
+function* decideScenario(model: Model, scenario: Scenario, options: DecideOptions): Generator<Progress, Decision> {
+  // The first violation of such a claim may break no promise, and the other claims still need their verdicts.
+  const hasParts = model.claims.some((claim) => isPartlyPromised(claim, scenario, model, options.fairness));
+  const forWhole = hasParts ? { ...options, endAtViolation: false } : options;
+  const whole = yield* inquire(new Inquiry(model, scenario, forWhole));
+  return yield* decidePromises(model, whole, options, (promised, part, fairness) =>
+    inquire(new Inquiry(promised, part, { ...narrowToPart(forWhole), fairness, symmetry: false })),
+  );
+}
+
+/** The options for a part. The files, the threads and the page belong to the given scenario. */
+function narrowToPart(options: DecideOptions): DecideOptions {
+  const { claims, checkpoints, resume, disk, crew, profile, fitted, onVerdicts, ...forParts } = options;
+  return forParts;
 }
 
 function* inquire(inquiry: Inquiry): Generator<Progress, Decision> {

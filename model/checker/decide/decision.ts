@@ -61,6 +61,8 @@ export interface Decision extends Exploration {
   readonly acceptedWithin?: Scenario["bounds"];
   /** Set by `checkAllStates`: the claims that it did not check, because they are not made under these faults. */
   readonly uncounted?: readonly string[];
+  /** Set by the commands if each yes covers every place of the missing link, not only that in `scenario`. */
+  readonly coversAllLinks?: true;
   /** Set if another program runs the protocol. That its dumps leave nothing out is tested, not proved. */
   readonly foreign?: true;
   /**

@@ -43,11 +43,11 @@ export interface DecideOptions extends ExploreOptions {
    */
   readonly fault?: OpenFault | undefined;
   /**
-   * The working links if the missing one lies elsewhere. They are tried, too.
+   * The working links for each place that the missing link may have. A yes covers all of them.
    *
    * @internal
    */
-  readonly otherLinks?: readonly Scenario["links"][] | undefined;
+  readonly linkPlacements?: readonly Scenario["links"][] | undefined;
   /**
    * Further scenarios for the hunt. Its first counterexample then ends the decision.
    *
@@ -154,7 +154,7 @@ export const decideKeys: readonly (keyof DecideOptions)[] = [
   "findsDeadEnd",
   "recorded",
   "fault",
-  "otherLinks",
+  "linkPlacements",
   "mixtures",
   "isRecovery",
   "reportsLongRun",

@@ -3,7 +3,7 @@
  *
  * A bug may need a request, a longer fault or another missing link than the user has asked for. So harder scenarios
  * follow the given one, like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a
- * violation counts.
+ * violation counts. `other-links.ts` then decides each yes for the other links.
  */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -12,6 +12,7 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import { findForeign } from "../semantics/foreign.ts";
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
+import { canonical } from "../util/canonical-json.ts";
 import { type OpenFault, openFault } from "./open-fault.ts";
 import type { DecideOptions } from "./options.ts";
 
@@ -34,6 +35,14 @@ export const mostRequests = 3;
 /** The fault whose other lengths are tried. */
 export function findFault({ missedTicks }: Scenario, { fault, triesLongPause }: DecideOptions): OpenFault | undefined {
   return triesLongPause === true && missedTicks > 0 ? openFault("missedTicks", missedTicks) : fault;
+}
+
+/** The working links for each other place of a scenario's missing link. */
+export function listOtherLinks(
+  { links }: Scenario,
+  { linkPlacements = [] }: DecideOptions,
+): readonly Scenario["links"][] {
+  return linkPlacements.filter((other) => canonical(other) !== canonical(links));
 }
 
 /** Whether some process can get a request. */
@@ -87,7 +96,7 @@ export function listRungs(model: Model, scenario: Scenario, options: DecideOptio
     given,
     ...asked,
     ...long.flatMap((ticks) => add("longer fault", { [budget]: ticks })),
-    ...(options.otherLinks ?? []).flatMap((links) => add("other link", { links })),
+    ...listOtherLinks(scenario, options).flatMap((links) => add("other link", { links })),
     ...sizes.flatMap((nodes) => add("more processes", { nodes })),
     ...(options.mixtures ?? []).map(({ isOptional, ...mixture }): Rung => {
       return { ...mixture, change: isOptional ? "more processes" : "more faults", isRequired: false };

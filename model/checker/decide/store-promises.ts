@@ -18,8 +18,8 @@ import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { type Decision, isOpenClaim, replaceResults } from "./decision.ts";
 import type { ClaimResult } from "./evidence.ts";
-import { isFinished, judge } from "./judge.ts";
 import type { DecideOptions } from "./options.ts";
+import { findResult, isLacking, joinResults, type Part, selectPart, sortParts, takeResult } from "./parts.ts";
 import { withOnly } from "./search.ts";
 
 type Store = Pick<Model, "store">;
@@ -71,11 +71,10 @@ export function* decidePromises(
   for (const [scenario, returning] of listParts(whole.scenario, model))
     parts.push(yield* decidePart(withOnly(model, open), scenario, { ...fairness, ...returning }));
   for (const { name } of open) {
-    const results = parts.map((part) => ({ ...part, verdicts: [{ ...findResult(part, name)!, claimed: true }] }));
-    const [worst, ...others] = results.toSorted((a, b) => rate(b) - rate(a));
-    const promised = others.reduce((one, { verdicts }) => joinParts(one, verdicts[0]!), worst!.verdicts[0]!);
-    const isPass = promised.verdict === "holds" && !isLacking(worst!);
-    if (promised.verdict === "violated" || prefersPromised(isPass)) decision = takeResult(decision, worst!, promised);
+    const [worst, ...others] = sortParts(parts.map((part) => selectPart(part, name)));
+    const promised = others.reduce(joinParts, worst.verdicts[0]);
+    const isPass = promised.verdict === "holds" && !isLacking(worst);
+    if (promised.verdict === "violated" || prefersPromised(isPass)) decision = takeResult(decision, worst, promised);
   }
   return parts.some(({ stopped }) => stopped === "interrupted") ? { ...decision, stopped: "interrupted" } : decision;
 }
@@ -106,54 +105,13 @@ function isSettled(one: Verdict, { store }: Store): boolean {
   return !processes.some(({ process, status }) => process === store && status === "down");
 }
 
-/** Whether a part with one claim is no pass, although that claim is not violated. */
-function isLacking(part: Decision): boolean {
-  return judge(part).reasons?.some((reason) => reason !== "nothing tested") === true;
-}
-
-/** The worse a part with one claim, the higher its number. */
-function rate(part: Decision): number {
-  const one = part.verdicts[0]!;
-  if (one.verdict === "violated") return 5;
-  if (isOpenClaim(one)) return 4;
-  if (isLacking(part)) return 3;
-  return one.verdict === "holds" ? Number(one.liveness?.almostSurely === true) : 2;
-}
-
-/** The worse result for two parts. A yes reaches only as far as both do. */
-function joinParts(worse: ClaimResult, other: ClaimResult): ClaimResult {
+/** How soon a claim becomes true in one part says nothing about the other, which has other faults. */
+function joinParts(worse: ClaimResult, other: Part): ClaimResult {
   if (!worse.verdict.startsWith("holds")) return worse;
-  const { liveness, withRequests: mine, evidence } = worse;
-  const { same = 0, withinBounds = 0 } = other.withRequests ?? {};
+  const [result] = other.verdicts;
   return {
-    ...worse,
-    // How soon a claim becomes true in one part says nothing about the other part.
-    ...(liveness && { liveness: { ...liveness, staysAfter: null } }),
-    ...(mine && {
-      withRequests: {
-        ...mine,
-        same: Math.min(mine.same, same),
-        withinBounds: Math.min(mine.withinBounds, withinBounds),
-      },
-    }),
-    evidence: { ...evidence, otherPart: other.evidence.scenario },
-  };
-}
-
-function findResult({ verdicts }: Decision, name: string): ClaimResult | undefined {
-  return verdicts.find(({ claim }) => claim === name);
-}
-
-/** A decision with one result of a part, and with all that keeps this part from a pass. */
-function takeResult(decision: Decision, part: Decision, taken: ClaimResult): Decision {
-  const replaced = replaceResults(decision, [taken]);
-  if (["violated", "holds"].includes(taken.verdict)) return replaced;
-  const { stopped, covered, growth, boundWithoutRoom, boundsWithoutFailover } = part;
-  const isUnfinished = !isFinished(part) && isFinished(decision);
-  return {
-    ...replaced,
-    ...(boundWithoutRoom && { boundWithoutRoom }),
-    ...(boundsWithoutFailover && { boundsWithoutFailover }),
-    ...(isUnfinished && { stopped, ...(covered && { covered }), ...(growth && { growth }) }),
+    ...joinResults(worse, result),
+    ...(worse.liveness && { liveness: { ...worse.liveness, staysAfter: null } }),
+    evidence: { ...worse.evidence, otherPart: result.evidence.scenario },
   };
 }

@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
-import { findOpenFault, findOtherLinks } from "../../catalogue/crises.ts";
+import { findLinkPlacements, findOpenFault } from "../../catalogue/crises.ts";
 import type { Entry, MissingFault } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { fitCommand } from "../../catalogue/fitted.ts";
@@ -140,7 +140,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const setting = { nodes: usual.nodes, changes: changesFrom(given), isOwn: !subject.isBuiltIn };
   // A seed must give the same walk here as in the command `walks`.
   const fault = given.strategy === "walk" ? undefined : findOpenFault(usual, setting);
-  const otherLinks = findOtherLinks(crisisOf(given.crisis ?? "calm"), setting);
+  const linkPlacements = findLinkPlacements(crisisOf(given.crisis ?? "calm"), setting);
   const { lengthened, wasInterrupted } = await lengthenAsked(
     { model, scenario: usual, parameters, fault },
     terminal,
@@ -240,7 +240,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       prefersPromised: () => given.claimed,
       onVerdicts: (verdicts) => provisional.note(verdicts),
       // A checkpoint with another scenario keeps the ticks that it has.
-      ...(where === scenario && { fault, otherLinks }),
+      ...(where === scenario && { fault, linkPlacements }),
       ...((isChosen || vectors !== undefined) && { strategy: name! }),
     };
     // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.

@@ -1,7 +1,8 @@
 /** The evidence from other scenarios than the given one, in words. */
 import { findWithOtherBounds, isElsewhere, isRefuted } from "../../checker/decide/index.ts";
-import type { Decision, Evidence, Scenario } from "../../checker/index.ts";
+import type { ClaimResult, Decision, Evidence, Scenario } from "../../checker/index.ts";
 import { nameVerdict } from "../../output/text/claims.ts";
+import { linksAsTyped } from "../../output/text/links.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { listChanges } from "./check-command.ts";
 import { describeBounds } from "./left-out.ts";
@@ -15,6 +16,25 @@ export function describeRefutations({ verdicts, scenario }: Decision): readonly 
       const name = printable(nameVerdict(one));
       return flags === "" ? [] : `“${name}” is ${isRefuted(one) ? "violated" : "seen"} with ${flags}.`;
     });
+}
+
+/** The working links with which a claim has its weakest answer, if these are not the given ones and it is no violation. */
+export function findWeakestLinks(
+  { evidence }: ClaimResult,
+  { scenario, coversAllLinks }: Decision,
+): string | undefined {
+  if (coversAllLinks !== true || evidence.shows === "run") return undefined;
+  const links = linksAsTyped(evidence.scenario.links!);
+  return links === linksAsTyped(scenario.links!) ? undefined : links;
+}
+
+/** A sentence for each such set of links. */
+export function describeOtherLinks(decision: Decision): readonly string[] {
+  const all = decision.verdicts.map((one) => ({ one, links: findWeakestLinks(one, decision) }));
+  return [...new Set(all.flatMap(({ links }) => links ?? []))].map((weakest) => {
+    const names = all.filter(({ links }) => links === weakest).map(({ one }) => `“${printable(nameVerdict(one))}”`);
+    return `Of all missing links, the weakest answer for ${listed(names)} is that with --links ${weakest}.`;
+  });
 }
 
 /** A sentence if a verdict depends on default bounds, and no higher ones were enough either. */

@@ -10,6 +10,7 @@ import type { Page } from "../../output/trace/lines.ts";
 import { namesScenario } from "../options/promises.ts";
 import { settingOptions } from "../options/scenario.ts";
 import { isStuck } from "./alarms.ts";
+import { findWeakestLinks } from "./elsewhere.ts";
 import { listLimits } from "./limits.ts";
 import { describeResult, lacksOnlyBounds } from "./result.ts";
 import { judgeCheck } from "./status.ts";
@@ -106,9 +107,10 @@ function suggestNext(result: Decision, advice: Advice, call: Call): NextStep {
       const settings = typed((name) => name in settingOptions);
       return ["see what is known about its recovery within bounds", ["matrix", subject, ...row, ...settings]];
     }
+    const [links] = verdicts.flatMap((one) => findWeakestLinks(one, result) ?? []);
     return [
       "look for violations with many random walks",
-      ["walks", subject, ...typed((name) => name in settingOptions)],
+      ["walks", subject, ...typed((name) => name in settingOptions), ...(links ? ["--links", links] : [])],
     ];
   }
   return ["try every kind of fault", ["matrix", subject, ...typed((name) => ofEveryRow.includes(name))]];

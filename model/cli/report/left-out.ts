@@ -145,7 +145,7 @@ export function describeIsolatedLeaders(
 /** What a verdict on recovery leaves out if a failed link can cut off every process. */
 export const whileIsolated = "recovery while a failed link isolates every process";
 
-/** The fault *missing link* removes one fixed link. A protocol that treats its processes differently may need another. */
+/** Whether a scenario lacks just the link that the fault *missing link* removes first. */
 export function lacksUsualLink({ links, nodes }: Scenario): boolean {
   return (
     nodes > 2 &&
@@ -155,9 +155,9 @@ export function lacksUsualLink({ links, nodes }: Scenario): boolean {
 }
 
 function describeMissingLink(all: readonly Decision[]): readonly string[] {
-  if (!all.some(({ scenario }) => lacksUsualLink(scenario))) return [];
+  if (!all.some(({ scenario, coversAllLinks }) => !coversAllLinks && lacksUsualLink(scenario))) return [];
   return [
-    "A yes covers only the missing link between processes 2 and 3. If your processes differ, for example by rank, run a plain check, or give other links, such as --links 1-3,2-3.",
+    "A yes covers only the missing link between processes 2 and 3. For another, give the links that work, such as --links 1-3,2-3.",
   ];
 }
 

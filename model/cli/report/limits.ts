@@ -3,7 +3,7 @@ import { findWithOtherBounds, isAskedWithRequests } from "../../checker/decide/i
 import type { Decision, Reason } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
-import { describeMissingChance, describeRefutations } from "./elsewhere.ts";
+import { describeMissingChance, describeOtherLinks, describeRefutations } from "./elsewhere.ts";
 import {
   countRequests,
   describeAcceptance,
@@ -26,6 +26,7 @@ export function listLimits(result: Decision, advice: Advice): readonly string[] 
   const hasRequestLine = mayDependOnRequests(result) && (hasNotes || !reasons.includes("requests"));
   return [
     ...describeRefutations(result),
+    ...describeOtherLinks(result),
     ...describeProof(result, advice),
     ...warnOfBounds(result, reasons),
     ...(hasNotes ? describeAcceptance(result) : nameAssumptions(result)),

@@ -1,5 +1,5 @@
 /** What only requests or a longer pause reach counts in every verdict. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -154,14 +154,12 @@ test.each([6, 30])(
   },
 );
 
-test("matrix and docs say which link was missing", { tags: ["long", "gate"] }, async () => {
+test("matrix says if only one link was missing", { tags: ["long", "gate"] }, async () => {
   const file = save("link", write(alone, writeBackup(1)));
   const note = "A yes covers only the missing link between processes 2 and 3.";
-  expect((await run(`matrix ${file} --crisis missing-link --safe --notes`)).out).toContain(note);
-  expect((await run(`matrix ${file} --crisis calm --safe --notes`)).out).not.toContain(note);
-  await run(`docs ${file} --crisis missing-link --out link`);
-  const page = readdirSync(join(directory, "link")).find((name) => name.endsWith(".md"))!;
-  expect(readFileSync(join(directory, "link", page), "utf8")).toContain(note);
+  const command = `matrix ${file} --crisis missing-link --safe --notes`;
+  expect((await run(`${command} --links 1-2,1-3`)).out).toContain(note);
+  expect((await run(command)).out).not.toContain(note);
 });
 
 test("matrix says that its status leaves out an undecided recovery", { tags: ["long", "gate"] }, async () => {

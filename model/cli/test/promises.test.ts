@@ -187,6 +187,33 @@ export const protocol = {
   });
 });
 
+test.each(["check", "matrix"])(
+  "%s does not pass a claim that is decided for only some missing links",
+  { tags: ["long", "gate"] },
+  async (command) => {
+    // No search within the limit gets to the takeover, which needs the link between 1 and 2 to be missing.
+    const source = `import { atMostOneLeads, missingLink, oneLeadsForGood, send, setTimer } from "interregnum";
+export const claims = [atMostOneLeads([missingLink]), oneLeadsForGood([])];
+export const protocol = {
+  name: "patient",
+  init: () => 0,
+  durable: () => null,
+  leadership: ({ self }, missed) => ({ leader: self === 1 || missed === 50000 ? self : null }),
+  timers: () => ({ beat: 1, patience: 3 }),
+  step: ({ self }, missed, { type }) => {
+    if (self === 1) return [missed, send(2, "beat"), setTimer("beat")];
+    return self > 2 ? [missed] : [type === "timeout" ? missed + 1 : 0, setTimer("patience")];
+  },
+};`;
+    const asked = command === "check" ? ["--claim", "at-most-one-leads"] : ["--safe"];
+    const options = ["--crisis", "missing-link", "--max-states", "2000", ...asked];
+    expect((await run(command, source, ...options, "--links", "1-2,1-3")).status).toBe(0);
+    const { status, text } = await run(command, source, ...options);
+    expect(status).toBe(3);
+    if (command === "check") expect(text).toMatch(/weakest answer .* --links 1-3,2-3\. .* walks .* --links 1-3,2-3/);
+  },
+);
+
 test.each([
   ["an implied promise", ownClaim],
   ["under each fault", "oneLeadsForGood([calm])"],

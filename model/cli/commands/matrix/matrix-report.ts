@@ -108,9 +108,10 @@ function describeLeftOut(all: readonly CellResult[]): string {
     ({ own, exploration, isFaultHarmless }) => isFaultHarmless || "pauseWithoutFailover" in (own ?? exploration),
   );
   const rows = isLeaderless(all) ? [] : harmless.map(({ entry }) => entry.crisis!);
+  const hasFixedLink = all.some(({ entry }) => entry.linkPlacements === undefined && lacksUsualLink(entry.scenario));
   const parts = [
     "more faults in one run",
-    ...(all.some(({ entry }) => lacksUsualLink(entry.scenario)) ? ["missing links other than 2-3"] : []),
+    ...(hasFixedLink ? ["missing links other than 2-3"] : []),
     ...listRecoveriesLeftOut(all),
     ...(ticks.length === 0 ? [] : [`faults over ${least === most ? "" : `${least} to `}${counted(most, "tick")}`]),
     ...(rows.length === 0 ? [] : [`a change of leader under ${listed(rows, "or")}`]),

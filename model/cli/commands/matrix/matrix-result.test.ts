@@ -164,11 +164,11 @@ test("the column of leaders begins with the first row in which somebody leads", 
   expect(second).toMatch(/crisis leaders its claims bounds crash and return one holds$/);
 });
 
-test("the report names the missing link, and does not lead to the crash of the store first", async () => {
+test("the report leaves out no missing link, and does not lead to the crash of the store first", async () => {
   const lease = `import { leaseModel } from "interregnum/lease/model";
 export default leaseModel;`;
   const paragraphs = await report(lease, "--crisis store-crash --crisis missing-link --crisis lost-write --requests 0");
-  expect(paragraphs.join(" ")).toContain("missing links other than 2-3");
+  expect(paragraphs.join(" ")).toMatch(/Left out: (?![^.]*missing links)/);
   expect(paragraphs.at(-2)).toMatch(/get stuck under [^.]*store crash/);
   expect(paragraphs.at(-1)).not.toContain("store");
 });

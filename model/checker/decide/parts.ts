@@ -1,0 +1,75 @@
+/** One result for a claim that was decided in several scenarios, its *parts*. A yes reaches only as far as all of them do. */
+import type { LivenessResult } from "../liveness/result.ts";
+import { type Decision, isOpenClaim, replaceResults } from "./decision.ts";
+import type { ClaimResult } from "./evidence.ts";
+import { isFinished, judge } from "./judge.ts";
+
+/** A decision with the result on one claim. */
+export interface Part extends Decision {
+  readonly verdicts: readonly [ClaimResult];
+}
+
+export function findResult({ verdicts }: Decision, name: string): ClaimResult | undefined {
+  return verdicts.find(({ claim }) => claim === name);
+}
+
+/** The part of a decision for one claim, which counts whatever its premises are. */
+export function selectPart(decision: Decision, name: string): Part {
+  return { ...decision, verdicts: [{ ...findResult(decision, name)!, claimed: true }] };
+}
+
+/** The worst comes first. Equal ones keep their order. */
+export function sortParts(parts: readonly Part[]): readonly [Part, ...Part[]] {
+  return parts.toSorted((a, b) => rate(b) - rate(a)) as [Part, ...Part[]];
+}
+
+/** Whether a part is no pass, although its claim is not violated. */
+export function isLacking(part: Part): boolean {
+  return judge(part).reasons?.some((reason) => reason !== "nothing tested") === true;
+}
+
+function rate(part: Part): number {
+  const [one] = part.verdicts;
+  if (one.verdict === "violated") return 5;
+  if (isOpenClaim(one)) return 4;
+  if (isLacking(part)) return 3;
+  return one.verdict === "holds" ? Number(one.liveness?.almostSurely === true) : 2;
+}
+
+/** The worse result for two parts, with the requests that both have decided and the longer time. */
+export function joinResults(worse: ClaimResult, other: ClaimResult): ClaimResult {
+  if (!worse.verdict.startsWith("holds")) return worse;
+  const { liveness, withRequests: mine } = worse;
+  const { same = 0, withinBounds = 0 } = other.withRequests ?? {};
+  return {
+    ...worse,
+    ...(liveness && { liveness: { ...liveness, staysAfter: chooseLonger(liveness, other.liveness) } }),
+    ...(mine && {
+      withRequests: {
+        ...mine,
+        same: Math.min(mine.same, same),
+        withinBounds: Math.min(mine.withinBounds, withinBounds),
+      },
+    }),
+  };
+}
+
+function chooseLonger({ staysAfter: one }: LivenessResult, other?: LivenessResult): LivenessResult["staysAfter"] {
+  if (one === null || !other?.staysAfter) return null;
+  const endless = Number.POSITIVE_INFINITY;
+  return (other.staysAfter.worst ?? endless) > (one.worst ?? endless) ? other.staysAfter : one;
+}
+
+/** A decision with one result of a part, and with all that keeps this part from a pass. */
+export function takeResult(decision: Decision, part: Decision, taken: ClaimResult): Decision {
+  const replaced = replaceResults(decision, [taken]);
+  if (["violated", "holds"].includes(taken.verdict)) return replaced;
+  const { stopped, covered, growth, boundWithoutRoom, boundsWithoutFailover } = part;
+  const isUnfinished = !isFinished(part) && isFinished(decision);
+  return {
+    ...replaced,
+    ...(boundWithoutRoom && { boundWithoutRoom }),
+    ...(boundsWithoutFailover && { boundsWithoutFailover }),
+    ...(isUnfinished && { stopped, ...(covered && { covered }), ...(growth && { growth }) }),
+  };
+}
