@@ -11,6 +11,7 @@
  * | `0.7.0-copy.txt` | `new mine.ts --from token-ring` |
  * | `parts/0.7.0-asked.mjs` | By hand. It is the protocol of the next two files, and the part has its checksum. |
  * | `parts/0.7.0-evidence.json` | `matrix ./0.7.0-asked.mjs --nodes 2 --crisis calm --json --shard 1/1` |
+ * | `parts/0.7.0-requested.json` | `matrix lease --safe --shard 1/1` |
  * | `parts/0.7.0-docs` | The run that `docs ./0.7.0-asked.mjs --nodes 2 --crisis calm --out .` saved, in a folder with another name. |
  * | the explorer links below | `addressOf` wrote them for runs of the explorer, at their first step. |
  */
@@ -264,6 +265,15 @@ test("A part keeps the evidence of each verdict", { tags: ["long", "gate"] }, ()
     status: 1,
     result: { rows: [{ cells: [{ leaders: "two", recovers: { verdicts: expect.arrayContaining([verdict]) } }] }] },
   });
+});
+
+test("A part of a built-in algorithm keeps its answers with requests", { tags: ["long", "gate"] }, async () => {
+  const { status, out } = await recorded(["merge", join(released, "parts/0.7.0-requested.json")], {
+    algorithms: registry,
+  });
+  expect(status).toBe(0);
+  // Without requests, this row has no bound.
+  expect(out).toMatch(/^late messages +one ≤ +epoch ≤ 3, inflight ≤ 3$/m);
 });
 
 test("A run that `docs` has saved finds its protocol, and is replayed to the same steps", { tags: "long" }, () => {
