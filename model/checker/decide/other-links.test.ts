@@ -55,6 +55,20 @@ test("A violation that only a whole search with another link finds counts", () =
   expect(result!.evidence.scenario.links).toEqual(linkPlacements[2]);
 });
 
+test("A pair that stays undecided does not hide the violation of a later one", { tags: ["long", "gate"] }, () => {
+  // Without its link to process 3, process 2 counts without end.
+  const step: typeof watch.protocol.step = (cluster, state, event) => {
+    if (cluster.self === 2) return event.type === "receive" ? [0] : [state - 2, send(3, "beat"), setTimer("beat")];
+    return event.type === "receive" && event.from === 2
+      ? [state, send(2, "beat")]
+      : watch.protocol.step(cluster, state, event);
+  };
+  const counting = { ...watch, protocol: { ...watch.protocol, step } };
+  const options = { claims: ["never at the limit"], maxStates: 3_000, budget: { first: 10, moves: 0, longMoves: 0 } };
+  expect(decide(counting, scenario, options).verdicts[0]!.verdict).not.toMatch(/^(holds|violated)$/);
+  expect(decide(counting, scenario, { ...options, linkPlacements }).verdicts[0]!.verdict).toBe("violated");
+});
+
 test("A yes covers all links, and has the longest time of them", () => {
   const decision = decideAll("3 leads");
   expect(decision).toMatchObject({ coversAllLinks: true, scenario, verdicts: [{ verdict: "holds" }] });

@@ -1,11 +1,11 @@
 /**
- * A missing link may lie between any two processes, and these need not be alike. So each yes is decided again for the
- * other pairs, and the worst answer counts.
+ * A missing link may lie between any two processes, and these need not be alike. So each claim without a violation is
+ * decided again for the other pairs, and the worst answer counts. A `sometimes` needs only one run, and is left alone.
  */
 import type { Model } from "../../../spec/model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { type Decision, isOpenClaim, isRefutable } from "./decision.ts";
+import { type Decision, isRefutable } from "./decision.ts";
 import type { DecideOptions } from "./options.ts";
 import { findResult, joinResults, selectPart, sortParts, takeResult } from "./parts.ts";
 import { listOtherLinks } from "./questions.ts";
@@ -23,15 +23,22 @@ export function* decideOtherLinks(
 ): Generator<Progress, Decision> {
   const others = listOtherLinks(given.scenario, options);
   let decision = given;
+  let isOver = isCutShort(given);
   for (const links of others) {
-    const holding = decision.verdicts.filter((one) => isRefutable(one) && !isOpenClaim(one));
-    const claims = model.claims.filter(({ name }) => holding.some(({ claim }) => claim === name));
+    // A yes is never reported for only some pairs, even if nothing else is wanted any more.
+    const asked = decision.verdicts.filter((one) => isRefutable(one) && !(isOver && one.verdict === "undecided"));
+    const claims = model.claims.filter(({ name }) => asked.some(({ claim }) => claim === name));
     if (claims.length === 0) break;
     const part = yield* decidePart(withOnly(model, claims), { ...given.scenario, links });
     for (const { name } of claims) decision = takeWorse(decision, part, name);
     if (part.stopped === "interrupted") decision = { ...decision, stopped: "interrupted" };
+    isOver ||= isCutShort(part);
   }
   return others.length === 0 ? given : { ...decision, coversAllLinks: true };
+}
+
+function isCutShort({ stopped }: Decision): boolean {
+  return stopped === "violated" || stopped === "interrupted";
 }
 
 /** Whether a claim counts, and whether it was put to the test, is still that of the given scenario, like its witness. */

@@ -30,7 +30,8 @@ export function isLacking(part: Part): boolean {
 
 function rate(part: Part): number {
   const [one] = part.verdicts;
-  if (one.verdict === "violated") return 5;
+  if (one.verdict === "violated") return 8;
+  if (one.verdict === "undecided") return one.longWalk ? 7 : one.wayBack ? 5 : 6;
   if (isOpenClaim(one)) return 4;
   if (isLacking(part)) return 3;
   return one.verdict === "holds" ? Number(one.liveness?.almostSurely === true) : 2;

@@ -3,7 +3,7 @@
  *
  * A bug may need a request, a longer fault or another missing link than the user has asked for. So harder scenarios
  * follow the given one, like the rungs of a ladder. A pass needs an answer in the *required* ones. In the others, only a
- * violation counts. `other-links.ts` then decides each yes for the other links.
+ * violation counts. `other-links.ts` then gives each other link a decision of its own.
  */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";

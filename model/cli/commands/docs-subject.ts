@@ -157,7 +157,7 @@ function findOutlook({ entry, decision }: Found["faults"][number], name: string)
 }
 
 function describeFault({ entry, decision }: Found["faults"][number], claims: Found["claims"]): Explored {
-  const { verdicts, stopped, covered } = decision;
+  const { verdicts, stopped, covered, coversAllLinks } = decision;
   const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
   const { scenario, states, cut, relativeEpochs, isOneTerm } = asWidest(decision);
   // The searches with requests keep no counts. The page only asks whether a bound was reached.
@@ -170,6 +170,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       cut: leastCut,
       relativeEpochs,
       ...(!isBounded && verdicts.some(({ trackedFields }) => trackedFields) && { hasAllTerms: true }),
+      ...(coversAllLinks && { coversAllLinks }),
       isFault: true,
       name: entry.crisis!,
     },

@@ -7,7 +7,7 @@ import { type Budgets, boundsOf, calmScenario, checkScenario, InputError, type S
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { findField } from "../../checker/semantics/measures.ts";
 import { failingLinkBudget, linkHeals } from "../../output/text/failing-links.ts";
-import { linksFrom, linksInWords } from "../../output/text/links.ts";
+import { describeLinks, linksFrom } from "../../output/text/links.ts";
 import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
 import { type Given, wholeNumber } from "./options.ts";
@@ -202,14 +202,14 @@ export function boundsFrom(
 }
 
 /** A scenario in words, in parts: the processes and their network, the possible faults, the bounds. */
-export function scenarioInWords(scenario: Scenario): readonly string[] {
+export function scenarioInWords(scenario: Scenario, coversAllLinks = false): readonly string[] {
   const { nodes, network, links, timing, start, bounds } = scenario;
   const together = start === "together" ? "started together" : "starting one by one";
   const healed = hasFailingLinks(scenario) ? linkHeals : "the partition has healed";
   const limits = Object.entries(bounds).map(([name, most]) => `${name} ≤ ${most}`);
   return [
     `${counted(nodes, "process", "processes")}, ${network} network, ${timing} timers, ${together}`,
-    ...(links === null ? [] : [linksInWords(links)]),
+    ...(links === null ? [] : [describeLinks(links, coversAllLinks)]),
     ...faultsInWords(countFaults(scenario), network),
     ...(scenario.crashing === undefined ? [] : [`only ${processesInWords(scenario.crashing)} may crash`]),
     ...(scenario.cutMessages === "wait" ? [`messages on a cut link may wait until ${healed}`] : []),
@@ -227,8 +227,8 @@ export function countFaults(scenario: Scenario): readonly string[] {
 }
 
 /** A scenario in one phrase, without its bounds and the settings that have their defaults. */
-export function describeScenarioBriefly(scenario: Scenario): string {
-  const [settings, ...faults] = scenarioInWords({ ...scenario, bounds: {} });
+export function describeScenarioBriefly(scenario: Scenario, coversAllLinks = false): string {
+  const [settings, ...faults] = scenarioInWords({ ...scenario, bounds: {} }, coversAllLinks);
   const [, ...defaults] = scenarioInWords(calmScenario)[0]!.split(", ");
   const changed = settings!.split(", ").filter((setting) => !defaults.includes(setting));
   return [...changed, faults.join("; ")].join(", ");

@@ -39,7 +39,7 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
   const page: Page = result.leaderless === true ? { ...whole, isLeaderless: true } : whole;
   const isDetailed = told.hasNotes === true || result.profile !== undefined;
   return [
-    ...headerLines(findMainSearch(result), told, page),
+    ...headerLines(result, told, page),
     "",
     ...verdictLines(result, told, page),
     ...(told.hasNotes ? fairnessLines(result, page) : []),
@@ -52,13 +52,17 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
   ].join("\n");
 }
 
-function headerLines({ algorithm, scenario }: Exploration, told: Told, { width, paint }: Page): readonly string[] {
+function headerLines(result: Decision, told: Told, { width, paint }: Page): readonly string[] {
+  const { algorithm, scenario } = findMainSearch(result);
+  const { coversAllLinks } = result;
   const name = `${paint("bold", printable(algorithm))}  `;
   const title = printable(told.title);
   const store = scenario.crashing && told.model?.store;
   const why = store === undefined ? "" : ` (process ${store} is the store)`;
-  if (told.hasNotes !== true) return hanging(name, `${title}: ${describeScenarioBriefly(scenario)}${why}`, width);
-  return [...hanging(name, title, width), ...scenarioInWords(scenario).flatMap((part) => hanging("  ", part, width))];
+  if (told.hasNotes !== true)
+    return hanging(name, `${title}: ${describeScenarioBriefly(scenario, coversAllLinks)}${why}`, width);
+  const parts = scenarioInWords(scenario, coversAllLinks);
+  return [...hanging(name, title, width), ...parts.flatMap((part) => hanging("  ", part, width))];
 }
 
 /** The size of the search that the result rests on, and the time of all searches. */

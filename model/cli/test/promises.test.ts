@@ -173,12 +173,20 @@ export const protocol = {
     const page = await writePage(source, "missing-link");
     expect(page).toContain("**Violated** under missing link.");
     expect(page).toContain("It needs --links 1-3,2-3.");
+    expect(page).toContain("each link missing in turn");
   });
 
   test.each(["check", "matrix"])("fails %s under that crisis, which names the links", async (command) => {
     const { status, text } = await run(command, source, "--crisis", "missing-link");
     expect(status).toBe(1);
     expect(text).toContain("--links 1-3,2-3");
+  });
+
+  test("fails random walks in `check`", async () => {
+    const walking = ["--crisis", "missing-link", "--strategy", "walk", "--walks", "2", "--smoke"];
+    const { status, text } = await run("check", source, ...walking, "--claim", "at-most-one-leads");
+    expect(status).toBe(1);
+    expect(text).toMatch(/3 processes, each link missing in turn.* violated with --links 1-3,2-3/);
   });
 
   test.each(["check", "matrix"])("passes %s if the user gives other links", async (command) => {

@@ -4,7 +4,7 @@ import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { type Crisis, crises, hasHazard } from "../../../spec/crisis.ts";
 import { hasFailingLinks } from "../../checker/semantics/cuts.ts";
 import { failingLinkBudget } from "../text/failing-links.ts";
-import { linksInWords } from "../text/links.ts";
+import { describeLinks } from "../text/links.ts";
 import { capitalize, counted, listed } from "../text/words.ts";
 import { escapeText } from "./markdown.ts";
 import { type Explored, listResults } from "./subject.ts";
@@ -194,6 +194,7 @@ export function listConditions({
   cut,
   relativeEpochs,
   hasAllTerms,
+  coversAllLinks,
   stopped,
   narrow,
 }: Explored): readonly string[] {
@@ -202,7 +203,7 @@ export function listConditions({
     counted(scenario.nodes, "process", "processes"),
     `${scenario.network} network`,
     `${scenario.timing} timers`,
-    ...(scenario.links === null ? [] : [linksInWords(scenario.links)]),
+    ...(scenario.links === null ? [] : [describeLinks(scenario.links, coversAllLinks)]),
     ...(scenario.start === "staggered" ? ["staggered start"] : []),
     ...listBudgets(scenario),
     ...(scenario.crashing === undefined ? [] : [`only ${scenario.crashing.join(", ")} may crash`]),

@@ -43,6 +43,8 @@ export interface Explored {
   readonly relativeEpochs: boolean;
   /** Set if its verdicts are for all terms, which the checker has followed through the code. */
   readonly hasAllTerms?: boolean;
+  /** Whether each link was the missing one in turn. */
+  readonly coversAllLinks?: boolean;
   readonly states: number;
   /** Set if `states` counts those of single processes, as the search for one term does. */
   readonly isLocal?: boolean;

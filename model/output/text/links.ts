@@ -47,3 +47,8 @@ function written(links: readonly Link[], bothWays: string, oneWay: string): read
     return from < to ? [`${from}${bothWays}${to}`] : [];
   });
 }
+
+/** The links of a scenario, or that each of them was the missing one. */
+export function describeLinks(links: readonly Link[], coversAllLinks = false): string {
+  return coversAllLinks ? "each link missing in turn" : linksInWords(links);
+}
