@@ -16,7 +16,7 @@
  * | the explorer links below | `addressOf` wrote them for runs of the explorer, at their first step. |
  */
 
-import { spawnSync } from "node:child_process";
+import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -252,9 +252,13 @@ test("An explorer link opens with its loop and its claim", () => {
 });
 
 /** Runs the program in a process of its own, since `merge` would notice the protocols that other tests have imported. */
-function runInParts(...args: readonly string[]): { readonly status: number | null; readonly result: unknown } {
+function spawnInParts(...args: readonly string[]): SpawnSyncReturns<string> {
   const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), ...args];
-  const { status, stdout } = spawnSync(process.execPath, program, { cwd: join(released, "parts"), encoding: "utf8" });
+  return spawnSync(process.execPath, program, { cwd: join(released, "parts"), encoding: "utf8" });
+}
+
+function runInParts(...args: readonly string[]): { readonly status: number | null; readonly result: unknown } {
+  const { status, stdout } = spawnInParts(...args);
   return { status, result: JSON.parse(stdout) };
 }
 
@@ -267,13 +271,11 @@ test("A part keeps the evidence of each verdict", { tags: ["long", "gate"] }, ()
   });
 });
 
-test("A part of a built-in algorithm keeps its answers with requests", { tags: ["long", "gate"] }, async () => {
-  const { status, out } = await recorded(["merge", join(released, "parts/0.7.0-requested.json")], {
-    algorithms: registry,
-  });
+test("A part of a built-in algorithm keeps its answers with requests", { tags: ["long", "gate"] }, () => {
+  const { status, stdout } = spawnInParts("merge", "0.7.0-requested.json");
   expect(status).toBe(0);
   // Without requests, this row has no bound.
-  expect(out).toMatch(/^late messages +one ≤ +epoch ≤ 3, inflight ≤ 3$/m);
+  expect(stdout).toMatch(/^late messages +one ≤ +epoch ≤ 3, inflight ≤ 3$/m);
 });
 
 test("A run that `docs` has saved finds its protocol, and is replayed to the same steps", { tags: "long" }, () => {
