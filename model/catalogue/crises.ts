@@ -176,12 +176,13 @@ export function listMissingLinks(nodes: number): readonly (readonly Link[])[] {
   return [usualMissingLink, ...others].map((pair) => linksWithout(pair, nodes));
 }
 
-/** The places of a missing link, unless the user has set the links. A user's processes need not be alike. */
+/** The places of a missing link, unless the user or the crisis has set the links. A user's processes need not be alike. */
 export function findLinkPlacements(
-  { hazards }: Crisis,
+  { hazards, fields }: FurtherCrisis,
   { nodes = calmScenario.nodes, changes = {}, isOwn = false }: CrisisSetting,
 ): readonly (readonly Link[])[] | undefined {
-  const isOpen = isOwn && hazards.includes("missing link") && changes.links === undefined && nodes <= mostNodes;
+  const areLinksSet = { ...fields, ...changes }.links !== undefined;
+  const isOpen = isOwn && hazards.includes("missing link") && !areLinksSet && nodes <= mostNodes;
   return isOpen ? listMissingLinks(nodes) : undefined;
 }
 

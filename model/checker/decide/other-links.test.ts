@@ -3,7 +3,7 @@ import { always, eventuallyAlways } from "../../../spec/claim.ts";
 import { missingLink } from "../../../spec/crisis.ts";
 import { send, setTimer } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
-import { listMissingLinks } from "../../catalogue/crises.ts";
+import { findCrisis, findLinkPlacements, listMissingLinks } from "../../catalogue/crises.ts";
 import { calmScenario, type Decision, decide, judge } from "../index.ts";
 
 interface Watch {
@@ -47,6 +47,11 @@ function decideAll(claim: string): Decision {
   const budget = { first: 10, moves: 0 };
   return decide(watch, scenario, { claims: [claim], linkPlacements, budget, staysAfter: true });
 }
+
+test("A failing link is not joined by a missing one", () => {
+  expect(findLinkPlacements(missingLink, { isOwn: true })).toEqual(linkPlacements);
+  expect(findLinkPlacements(findCrisis("failing link"), { isOwn: true })).toBeUndefined();
+});
 
 test("A violation that only a whole search with another link finds counts", () => {
   expect(judge(decide(watch, scenario)).outcome).toBe("passed");
