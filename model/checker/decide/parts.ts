@@ -1,5 +1,6 @@
 /** One result for a claim that was decided in several scenarios, its *parts*. A yes reaches only as far as all of them do. */
 import type { LivenessResult } from "../liveness/result.ts";
+import type { Scenario } from "../semantics/scenario.ts";
 import { type Decision, isOpenClaim, replaceResults } from "./decision.ts";
 import type { ClaimResult } from "./evidence.ts";
 import { isFinished, judge } from "./judge.ts";
@@ -20,7 +21,7 @@ export function selectPart(decision: Decision, name: string): Part {
 
 /** The worst comes first. Equal ones keep their order. */
 export function sortParts(parts: readonly Part[]): readonly [Part, ...Part[]] {
-  return parts.toSorted((a, b) => rate(b) - rate(a)) as [Part, ...Part[]];
+  return parts.toSorted((a, b) => rate(b) - rate(a) || countNarrower(b, a) - countNarrower(a, b)) as [Part, ...Part[]];
 }
 
 /** Whether a part is no pass, although its claim is not violated. */
@@ -33,18 +34,29 @@ function rate(part: Part): number {
   if (one.verdict === "violated") return 8;
   if (one.verdict === "undecided") return one.longWalk ? 7 : one.wayBack ? 5 : 6;
   if (isOpenClaim(one)) return 4;
-  if (isLacking(part)) return 3;
-  return one.verdict === "holds" ? Number(one.liveness?.almostSurely === true) : 2;
+  return (one.verdict === "holds" ? 0 : 2) + Number(isLacking(part));
 }
 
-/** The worse result for two parts, with the requests that both have decided and the longer time. */
+/** How many of the bounds behind the answer of a part are lower than in another. */
+function countNarrower(part: Part, other: Part): number {
+  const wider = readBounds(other);
+  return Object.entries(readBounds(part)).filter(([name, most]) => most < (wider[name] ?? Number.POSITIVE_INFINITY))
+    .length;
+}
+
+function readBounds({ verdicts: [{ wayBack, evidence }] }: Part): Scenario["bounds"] {
+  return wayBack?.bounds ?? (evidence.shows === "bounded" ? evidence.scenario.bounds : {});
+}
+
+/** The worse result for two parts, with the requests that both have decided, and the luck and the time that either needs. */
 export function joinResults(worse: ClaimResult, other: ClaimResult): ClaimResult {
   if (!worse.verdict.startsWith("holds")) return worse;
   const { liveness, withRequests: mine } = worse;
   const { same = 0, withinBounds = 0 } = other.withRequests ?? {};
+  const almostSurely = [worse, other].some((one) => one.liveness?.almostSurely);
   return {
     ...worse,
-    ...(liveness && { liveness: { ...liveness, staysAfter: chooseLonger(liveness, other.liveness) } }),
+    ...(liveness && { liveness: { ...liveness, almostSurely, staysAfter: chooseLonger(liveness, other.liveness) } }),
     ...(mine && {
       withRequests: {
         ...mine,

@@ -109,9 +109,10 @@ function isSettled(one: Verdict, { store }: Store): boolean {
 function joinParts(worse: ClaimResult, other: Part): ClaimResult {
   if (!worse.verdict.startsWith("holds")) return worse;
   const [result] = other.verdicts;
+  const joined = joinResults(worse, result);
   return {
-    ...joinResults(worse, result),
-    ...(worse.liveness && { liveness: { ...worse.liveness, staysAfter: null } }),
+    ...joined,
+    ...(joined.liveness && { liveness: { ...joined.liveness, staysAfter: null } }),
     evidence: { ...worse.evidence, otherPart: result.evidence.scenario },
   };
 }
