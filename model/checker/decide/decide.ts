@@ -11,7 +11,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import { checkLimits, type Progress } from "../state-space/limits.ts";
 import { conclude, listVerdictsSoFar } from "./conclude.ts";
 import { countRuns } from "./count-runs.ts";
-import type { Decision } from "./decision.ts";
+import { type Decision, replaceResults } from "./decision.ts";
 import { isElsewhere } from "./evidence.ts";
 import { areAlike } from "./facts.ts";
 import { Inquiry } from "./inquiry.ts";
@@ -69,10 +69,11 @@ export function* answering<V extends Vocabulary>(
   const unknown = readInput(complete, scenario, options, "decide", decideKeys);
   checkScenario(complete, scenario);
   checkLimits(options);
-  const given = yield* decideScenario(complete, dropOptions(scenario), options);
+  const decideOne = options.linkPlacements === undefined ? decideScenario : decidePair;
+  const given = yield* decideOne(complete, dropOptions(scenario), options);
   const forOthers = { ...narrowToPart(options), linkPlacements: undefined };
   const decision = yield* decideOtherLinks(complete, given, options, (asked, part) =>
-    decideScenario(asked, part, forOthers),
+    decideOne(asked, part, forOthers),
   );
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
   return { ...decision, ...(unused.length > 0 && { unused }) };
@@ -85,6 +86,18 @@ function* decideScenario(model: Model, scenario: Scenario, options: DecideOption
   const whole = yield* inquire(new Inquiry(model, scenario, forWhole));
   return yield* decidePromises(model, whole, options, (promised, part, fairness) =>
     inquire(new Inquiry(promised, part, { ...narrowToPart(forWhole), fairness, symmetry: false })),
+  );
+}
+
+/** An expected table has one set of bounds for all places of a missing link. Where these do not fit, others are chosen. */
+function* decidePair(model: Model, scenario: Scenario, options: DecideOptions): Generator<Progress, Decision> {
+  const found = yield* decideScenario(model, scenario, options);
+  const open = found.verdicts.filter((one) => one.verdict === "undecided" && !(one.wayBack ?? one.longWalk));
+  if (options.recorded === undefined || open.length === 0 || found.stopped === "violated") return found;
+  const again = yield* decideScenario(model, scenario, { ...options, recorded: undefined });
+  return replaceResults(
+    found,
+    again.verdicts.filter(({ claim }) => open.some((one) => one.claim === claim)),
   );
 }
 

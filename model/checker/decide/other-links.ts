@@ -6,8 +6,9 @@ import type { Model } from "../../../spec/model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { type Decision, isRefutable } from "./decision.ts";
+import { isFinished } from "./judge.ts";
 import type { DecideOptions } from "./options.ts";
-import { findResult, joinResults, selectPart, sortParts, takeResult } from "./parts.ts";
+import { findResult, intersectBounds, joinResults, selectPart, sortParts, takeResult } from "./parts.ts";
 import { listOtherLinks } from "./questions.ts";
 import { withOnly } from "./search.ts";
 
@@ -30,8 +31,9 @@ export function* decideOtherLinks(
     const claims = model.claims.filter(({ name }) => asked.some(({ claim }) => claim === name));
     if (claims.length === 0) break;
     const part = yield* decidePart(withOnly(model, claims), { ...given.scenario, links });
-    for (const { name } of claims) decision = takeWorse(decision, part, name);
-    if (part.stopped === "interrupted") decision = { ...decision, stopped: "interrupted" };
+    const taken = claims.reduce((known, { name }) => takeWorse(known, part, name), decision);
+    const { covered: _, ...uncovered } = taken;
+    decision = { ...uncovered, ...joinExtents(decision, part) };
     isOver ||= isCutShort(part);
   }
   return others.length === 0 ? given : { ...decision, coversAllLinks: true };
@@ -41,11 +43,23 @@ function isCutShort({ stopped }: Decision): boolean {
   return stopped === "violated" || stopped === "interrupted";
 }
 
-/** Whether a claim counts, and whether it was put to the test, is still that of the given scenario, like its witness. */
+/** How far the searches for two pairs have come together. */
+function joinExtents(decision: Decision, part: Decision): Partial<Decision> {
+  const open = [decision, part].filter((one) => !isFinished(one)).map(({ covered }) => covered);
+  const [first, second] = open;
+  const isCovered = first !== undefined && !open.includes(undefined);
+  return {
+    ...(isCovered && { covered: { ...first, bounds: intersectBounds(first.bounds, second?.bounds ?? {}) } }),
+    ...(part.cut > 0 && { cut: decision.cut + part.cut, exhaustive: false }),
+    ...(part.stopped === "interrupted" && { stopped: part.stopped }),
+  };
+}
+
+/** One pair is enough to put a claim to the test. */
 function takeWorse(decision: Decision, part: Decision, name: string): Decision {
   const { claimed, notTested } = findResult(decision, name)!;
   const [worse, other] = sortParts([selectPart(decision, name), selectPart(part, name)]);
   const { notTested: _, ...joined } = joinResults(worse.verdicts[0], other!.verdicts[0]);
-  const isUntested = notTested !== undefined && joined.verdict.startsWith("holds");
+  const isUntested = notTested !== undefined && findResult(part, name)!.notTested !== undefined;
   return takeResult(decision, worse, { ...joined, claimed, ...(isUntested && { notTested }) });
 }

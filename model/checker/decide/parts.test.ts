@@ -10,15 +10,11 @@ function createPart(fields: Partial<Verdict>, bounds = {}, stopped: Decision["st
 }
 
 test("The weaker answer comes first, in whatever order the parts were decided", () => {
-  const wayBack = (term: number): Partial<Verdict> => ({ wayBack: { ...calmScenario, bounds: { term } } });
   const parts = [
     createPart({ verdict: "violated" }),
     createPart({ verdict: "undecided" }),
-    createPart({ verdict: "undecided", ...wayBack(2) }),
-    createPart({ verdict: "undecided", ...wayBack(3) }),
-    createPart({ verdict: "holds within bounds" }, { term: 2, inflight: 4 }),
+    createPart({ verdict: "undecided", wayBack: calmScenario }),
     createPart({ verdict: "holds within bounds" }, { term: 2 }),
-    createPart({ verdict: "holds within bounds" }, { term: 3 }),
     createPart({}, {}, "states"),
     createPart({}),
   ];
@@ -35,5 +31,24 @@ test("A yes needs the luck of either part, and has only the requests of both", (
   expect(joinResults(sure!, lucky!)).toMatchObject({
     liveness: { almostSurely: true },
     withRequests: { same: 1, withinBounds: 1 },
+  });
+});
+
+test("An answer within bounds has the lowest of both parts", () => {
+  const both = [
+    { term: 3, a: 5 },
+    { term: 2, b: 4 },
+  ];
+  const lowest = { bounds: { term: 2, a: 5, b: 4 } };
+  const join = (describe: (bounds: object) => object): unknown => {
+    const [one, other] = both.map((bounds) => createPart(describe(bounds), bounds).verdicts[0]);
+    return joinResults(one!, other!);
+  };
+  expect(join((bounds) => ({ verdict: "holds within bounds", bounds }))).toMatchObject({
+    ...lowest,
+    evidence: { scenario: lowest },
+  });
+  expect(join((bounds) => ({ verdict: "undecided", wayBack: { ...calmScenario, bounds } }))).toMatchObject({
+    wayBack: lowest,
   });
 });

@@ -21,7 +21,7 @@ export function selectPart(decision: Decision, name: string): Part {
 
 /** The worst comes first. Equal ones keep their order. */
 export function sortParts(parts: readonly Part[]): readonly [Part, ...Part[]] {
-  return parts.toSorted((a, b) => rate(b) - rate(a) || countNarrower(b, a) - countNarrower(a, b)) as [Part, ...Part[]];
+  return parts.toSorted((a, b) => rate(b) - rate(a)) as [Part, ...Part[]];
 }
 
 /** Whether a part is no pass, although its claim is not violated. */
@@ -37,25 +37,36 @@ function rate(part: Part): number {
   return (one.verdict === "holds" ? 0 : 2) + Number(isLacking(part));
 }
 
-/** How many of the bounds behind the answer of a part are lower than in another. */
-function countNarrower(part: Part, other: Part): number {
-  const wider = readBounds(other);
-  return Object.entries(readBounds(part)).filter(([name, most]) => most < (wider[name] ?? Number.POSITIVE_INFINITY))
-    .length;
+/** The bounds within which both searches have seen all states. */
+export function intersectBounds(one: Scenario["bounds"], other: Scenario["bounds"]): Scenario["bounds"] {
+  const lowest = Object.entries(other).map(([name, most]) => [name, Math.min(most, one[name] ?? most)]);
+  return { ...one, ...Object.fromEntries(lowest) };
 }
 
-function readBounds({ verdicts: [{ wayBack, evidence }] }: Part): Scenario["bounds"] {
-  return wayBack?.bounds ?? (evidence.shows === "bounded" ? evidence.scenario.bounds : {});
+function joinBounds(worse: ClaimResult, other: ClaimResult): ClaimResult {
+  const narrow = (scenario: Scenario, { bounds }: Scenario): Scenario => ({
+    ...scenario,
+    bounds: intersectBounds(scenario.bounds, bounds),
+  });
+  const { wayBack, evidence, bounds } = worse;
+  if (wayBack && other.wayBack) return { ...worse, wayBack: narrow(wayBack, other.wayBack) };
+  if (evidence.shows !== "bounded" || other.evidence.shows !== "bounded") return worse;
+  return {
+    ...worse,
+    ...(bounds && { bounds: intersectBounds(bounds, other.bounds ?? {}) }),
+    evidence: { ...evidence, scenario: narrow(evidence.scenario, other.evidence.scenario) },
+  };
 }
 
-/** The worse result for two parts, with the requests that both have decided, and the luck and the time that either needs. */
+/** The worse result for two parts, with the bounds and requests that both have decided, and the luck and the time that either needs. */
 export function joinResults(worse: ClaimResult, other: ClaimResult): ClaimResult {
-  if (!worse.verdict.startsWith("holds")) return worse;
+  const bounded = joinBounds(worse, other);
+  if (!worse.verdict.startsWith("holds")) return bounded;
   const { liveness, withRequests: mine } = worse;
   const { same = 0, withinBounds = 0 } = other.withRequests ?? {};
   const almostSurely = [worse, other].some((one) => one.liveness?.almostSurely);
   return {
-    ...worse,
+    ...bounded,
     ...(liveness && { liveness: { ...liveness, almostSurely, staysAfter: chooseLonger(liveness, other.liveness) } }),
     ...(mine && {
       withRequests: {

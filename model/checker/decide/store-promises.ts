@@ -113,6 +113,6 @@ function joinParts(worse: ClaimResult, other: Part): ClaimResult {
   return {
     ...joined,
     ...(joined.liveness && { liveness: { ...joined.liveness, staysAfter: null } }),
-    evidence: { ...worse.evidence, otherPart: result.evidence.scenario },
+    evidence: { ...joined.evidence, otherPart: result.evidence.scenario },
   };
 }
