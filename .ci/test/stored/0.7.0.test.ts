@@ -9,10 +9,11 @@
  * | `0.7.0-voters-logs` | The logs of that cluster. Then web-0 restarted alone with `allowTwoLeadersOnRemoval`. It restarted again with web-2 in its list, met that process in a rival cluster, and led again after web-2 had stopped. |
  * | `0.7.0-skip-logs` | Two electors with `algorithm: raftModel` elected a leader. Both stopped, and skipped to the clock's epoch at their next start. |
  * | `0.7.0-copy.txt` | `new mine.ts --from token-ring` |
- * | `parts/0.7.0-asked.mjs` | By hand. It is the protocol of the next two files, and the part has its checksum. |
+ * | `parts/0.7.0-asked.mjs` | By hand. It is the protocol of the next three files, and the parts have its checksum. |
  * | `parts/0.7.0-evidence.json` | `matrix ./0.7.0-asked.mjs --nodes 2 --crisis calm --json --shard 1/1` |
- * | `parts/0.7.0-requested.json` | `matrix lease --safe --shard 1/1` |
+ * | `parts/0.7.0-links.json` | `matrix ./0.7.0-asked.mjs --crisis missing-link --notes --shard 1/1` |
  * | `parts/0.7.0-docs` | The run that `docs ./0.7.0-asked.mjs --nodes 2 --crisis calm --out .` saved, in a folder with another name. |
+ * | `parts/0.7.0-requested.json` | `matrix lease --safe --shard 1/1` |
  * | the explorer links below | `addressOf` wrote them for runs of the explorer, at their first step. |
  */
 
@@ -269,6 +270,12 @@ test("A part keeps the evidence of each verdict", { tags: ["long", "gate"] }, ()
     status: 1,
     result: { rows: [{ cells: [{ leaders: "two", recovers: { verdicts: expect.arrayContaining([verdict]) } }] }] },
   });
+});
+
+test("A part keeps that each link was missing in turn", { tags: ["long", "gate"] }, () => {
+  const { status, stdout } = spawnInParts("merge", "0.7.0-links.json");
+  expect(status).toBe(1);
+  expect(stdout).toContain("Left out: more faults in one run.\n");
 });
 
 test("A part of a built-in algorithm keeps its answers with requests", { tags: ["long", "gate"] }, () => {

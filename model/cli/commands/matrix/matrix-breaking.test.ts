@@ -19,7 +19,9 @@ function search(args: string, terminal: Partial<Terminal> = {}): ReturnType<type
 async function expectViolation(command: string): Promise<void> {
   const args = command.split(" ").map((word) => word.replace(/^'(.*)'$/, "$1"));
   const { out, err, status } = await recorded([...args.slice(2), "--json"], surroundings);
-  expect({ err, status }, command).toEqual({ err: "", status: 1 });
+  // A command without bounds may say that terms grow before it gets to the violation.
+  const hint = /^$|^The number of states seems to grow without end/;
+  expect({ err, status }, command).toEqual({ err: expect.stringMatching(hint), status: 1 });
   const { verdicts } = JSON.parse(out) as { verdicts: { claim: string; verdict: string; trace?: unknown }[] };
   const named = verdicts.find(({ claim }) => plainName(claim) === args.at(-1));
   expect(named, command).toMatchObject({ verdict: "violated", trace: expect.anything() });

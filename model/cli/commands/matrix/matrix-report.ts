@@ -108,7 +108,9 @@ function describeLeftOut(all: readonly CellResult[]): string {
     ({ own, exploration, isFaultHarmless }) => isFaultHarmless || "pauseWithoutFailover" in (own ?? exploration),
   );
   const rows = isLeaderless(all) ? [] : harmless.map(({ entry }) => entry.crisis!);
-  const hasFixedLink = all.some(({ entry }) => entry.linkPlacements === undefined && lacksUsualLink(entry.scenario));
+  const hasFixedLink = all.some(
+    ({ entry, exploration }) => !exploration.coversAllLinks && lacksUsualLink(entry.scenario),
+  );
   const parts = [
     "more faults in one run",
     ...(hasFixedLink ? ["missing links other than 2-3"] : []),
