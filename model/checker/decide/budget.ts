@@ -146,6 +146,11 @@ export function choosePatienceWithRequests({ patience, work }: Budget, { maxStat
   return maxStates === undefined && work > 0 ? Math.min(patience, work) : patience;
 }
 
+/** The same for the whole search breadth first. It has room for about ten million states. */
+export function chooseShareWithRequests({ work }: Budget, { maxStates }: Limits): { readonly work?: number } {
+  return maxStates === undefined && work > 0 ? { work: 3 * work } : {};
+}
+
 /** The searches get the caller's limit. The hunts under several faults have had their turn already. */
 function limitPromise(states: number): Budget {
   const limited = limitCheck(states);

@@ -97,13 +97,16 @@ test("diagrams decide in rounds, with the counts of a plain search", () => {
   expect(found.verdicts[0]).toMatchObject({ verdict: "holds", decidedBy: "rounds" });
 });
 
-test("a request that nobody has asked for gets only a short turn on diagrams", { tags: "long" }, () => {
+test.for([
+  ["on diagrams", { whole: 1, graph: 1 }],
+  ["breadth first", { patience: 0, graph: 1 }],
+] as const)("a request that nobody has asked for gets only a short turn %s", { tags: "long" }, ([, shares]) => {
   const model = { ...bullyModel, requests: () => ["nothing"] } as unknown as Model;
   const step: Model["protocol"]["step"] = (cluster, state, event) =>
     event.type === "request" ? [state] : model.protocol.step(cluster, state, event);
   const asked = { ...model, protocol: { ...model.protocol, step } };
   const judgeWith = (requests: number, work: number): unknown => {
-    const budget = { ...withoutBreadth, whole: 1, graph: 1, work };
+    const budget = { ...withoutBreadth, ...shares, work };
     return judge(decide(asked, { ...four, crashes: 1, requests }, { ...alone, findsDeadEnd: false, budget })).reasons;
   };
   expect([judgeWith(0, 1), judgeWith(1, 1), judgeWith(0, 10_000)]).toEqual([["requests"], undefined, undefined]);
@@ -115,6 +118,18 @@ test("diagrams come early where the first levels widen fast", { tags: "long" }, 
   for (; next.done !== true; next = run.next()) if (next.value.transitions > 0) most = next.value.states;
   expect(next.value).toMatchObject({ strategy: "diagrams", states: 2_255_243, depth: 24 });
   expect(most).toBeLessThan(100_000);
+});
+
+test("diagrams get a short turn for infinite runs before the long hunt", { tags: "long" }, () => {
+  const model = { ...bullyModel, claims: [oneLeadsForGood()] } as unknown as Model;
+  const countReports = (longMoves: number): number => {
+    const run = deciding(model, { ...four, crashes: 1 }, { budget: { ...withoutBreadth, longMoves } });
+    let [next, reports] = [run.next(), 0];
+    for (; next.done !== true; next = run.next()) reports++;
+    expect(next.value.verdicts).toMatchObject([{ verdict: "holds", decidedBy: "rounds" }]);
+    return reports;
+  };
+  expect(countReports(1_000_000)).toBe(countReports(0));
 });
 
 test.for([

@@ -18,7 +18,13 @@ import {
 } from "./steps/breadth.ts";
 import { searchFar, searchRisingBounds } from "./steps/chosen-bounds.ts";
 import { testDefaultBounds } from "./steps/default-bounds.ts";
-import { glanceAtDiagrams, searchInRounds, searchRunsInSets, tryDiagrams } from "./steps/diagrams.ts";
+import {
+  glanceAtDiagrams,
+  glanceAtRunsInSets,
+  searchInRounds,
+  searchRunsInSets,
+  tryDiagrams,
+} from "./steps/diagrams.ts";
 import { searchFewMessages } from "./steps/few-messages.ts";
 import { extendFitted, searchFirstState, searchFitted } from "./steps/fitted.ts";
 import {
@@ -58,6 +64,7 @@ const usualPlan: Plan = [
   [searchRelatively, "required"],
   // 6. More runs and more states, before the searches that can take minutes.
   [searchIfGrowing, "required"],
+  [glanceAtRunsInSets, "required"],
   [huntLonger, "once"],
   [searchFewMessages, "required"],
   // 7. The whole search.

@@ -2,6 +2,7 @@
 import { type Claim, isLiveness } from "../../../../spec/claim.ts";
 import { asymmetryOf } from "../../reduction/symmetry/asymmetry.ts";
 import type { Progress } from "../../state-space/limits.ts";
+import { chooseShareWithRequests } from "../budget.ts";
 import { chooseBounds, isEmpty } from "../choose-bounds.ts";
 import type { Inquiry, Question } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
@@ -36,16 +37,18 @@ export function* searchWhole(inquiry: Inquiry, { rung, claims }: Question): Gene
   const isDemanded = options.maxStates !== undefined && !inquiry.isOneOfMany;
   if (!isDemanded && !(yield* isWorthWhole(inquiry, { rung, claims: open() }))) return;
 
+  const isUnasked = rung !== inquiry.given && !inquiry.isOneOfMany;
+  const limits = isUnasked ? chooseShareWithRequests(budget, options) : {};
   const finite = open().filter((claim) => !isLiveness(claim));
   if (rung.scenario.nodes > 3 && finite.length > 0 && asymmetryOf(model, rung.scenario) === null) {
     const way = { symmetry: true, maxStates: Math.ceil(budget.whole / costOfSymmetry) };
-    const found = yield* unlessRefused(inquiry.search({ rung, claims: finite }, way));
+    const found = yield* unlessRefused(inquiry.search({ rung, claims: finite }, way, limits));
     if (found !== null && !isFinished(found)) return;
   }
   const maxStates = inquiry.isOneOfMany && open().some(isLiveness) ? budget.graph : budget.whole;
   // Short walks can miss an inbox that grows, and a search along it gets slower with each level.
   const isHopeless = ({ depth }: Progress): boolean => inquiry.isOneOfMany && depth > mostLevelsOfACell;
-  if (open().length > 0) yield* searchPlainly(inquiry, { rung, claims: open() }, maxStates, { isHopeless });
+  if (open().length > 0) yield* searchPlainly(inquiry, { rung, claims: open() }, maxStates, { ...limits, isHopeless });
 }
 
 /** A first search on a rung that has had none. */

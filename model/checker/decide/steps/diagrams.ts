@@ -61,15 +61,25 @@ export function* searchInRounds(inquiry: Inquiry, { rung, claims }: Question): G
   if (yield* isWorthWhole(inquiry, question)) yield* searchByHistory(inquiry, question, { work: patience });
 }
 
+/** Diagrams often decide the claims about infinite runs in a small part of the time that the long hunt takes. */
+export function* glanceAtRunsInSets(inquiry: Inquiry, question: Question): Generator<Progress, void> {
+  if (inquiry.isOneOfMany) return;
+  yield* searchRunsInSets(inquiry, question, Math.min(grace, inquiry.choosePatience(question.rung)));
+}
+
 /** The claims about infinite runs: with relative epochs, with merged gaps, or else with the epochs as they are. */
-export function* searchRunsInSets(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+export function* searchRunsInSets(
+  inquiry: Inquiry,
+  { rung, claims }: Question,
+  patience: number = inquiry.choosePatience(rung),
+): Generator<Progress, void> {
   const { budget, refusals } = inquiry;
   const scenario = inquiry.reach(rung);
   const listOpen = (): readonly Claim[] => inquiry.listOpen(rung, claims).filter(isForSets);
   // Without ticks, all states are in one round, which can fill the memory before any limit is read.
   if (listOpen().length === 0 || scenario.timing !== "timely") return;
   const way = { strategy: "diagrams", maxCells, maxStates: budget.inSets } as const;
-  const work = inquiry.choosePatience(rung) / (hasLongQueues(scenario) ? 4 : 1);
+  const work = patience / (hasLongQueues(scenario) ? 4 : 1);
   const hasEnd = yield* seemsFinite(inquiry, { rung, claims: listOpen() });
 
   let isRelative = false;
