@@ -12,6 +12,8 @@ export interface Rivalry {
 
 const [breadth, diagrams, symmetry, reduction] = ["--workers 1", "--strategy diagrams", "--symmetry", "--reduction"];
 
+const checkRaft = "npx interregnum check raft --requests 0";
+
 /** The models of the bench that a search finishes. Options that take minutes are left out. */
 export const rivalries: readonly Rivalry[] = [
   rival("raft election, 3 processes", `${checkReference} --bound term=2`, breadth, diagrams, symmetry),
@@ -23,8 +25,8 @@ export const rivalries: readonly Rivalry[] = [
     breadth,
     diagrams,
   ),
-  rival("raft on a slow network", "npx interregnum check raft --crisis slow-network --bound term=2", symmetry),
-  rival("raft in a partition", "npx interregnum check raft --crisis partition --bound term=3", breadth, symmetry),
+  rival("raft on a slow network", `${checkRaft} --crisis slow-network --bound term=2`, symmetry),
+  rival("raft in a partition", `${checkRaft} --crisis partition --bound term=3`, breadth, symmetry),
 ];
 
 function rival(model: string, command: string, ...options: readonly string[]): Rivalry {
@@ -33,7 +35,9 @@ function rival(model: string, command: string, ...options: readonly string[]): R
 
 /** Measures a command without options, and with each. */
 export function compareWithOptions({ name, command, options }: Rivalry, runs: number): BesideOptions {
-  const measure = (line: string): number => timed({ name: line, words: "" }, runs).cpuSeconds;
+  // One term has no room for a second leader, so even a whole search is no pass.
+  const mayBeOpen = command.endsWith("--bound term=1");
+  const measure = (line: string): number => timed({ name: line, words: "", mayBeOpen }, runs).cpuSeconds;
   const all = options.map((best) => ({ best, bestSeconds: measure(`${command} ${best}`) }));
   return { name, cpuSeconds: measure(command), ...all.toSorted((a, b) => a.bestSeconds - b.bestSeconds)[0]! };
 }
