@@ -120,16 +120,29 @@ test("diagrams come early where the first levels widen fast", { tags: "long" }, 
   expect(most).toBeLessThan(100_000);
 });
 
-test("diagrams get a short turn for infinite runs before the long hunt", { tags: "long" }, () => {
-  const model = { ...bullyModel, claims: [oneLeadsForGood()] } as unknown as Model;
-  const countReports = (longMoves: number): number => {
-    const run = deciding(model, { ...four, crashes: 1 }, { budget: { ...withoutBreadth, longMoves } });
-    let [next, reports] = [run.next(), 0];
-    for (; next.done !== true; next = run.next()) reports++;
-    expect(next.value.verdicts).toMatchObject([{ verdict: "holds", decidedBy: "rounds" }]);
-    return reports;
-  };
-  expect(countReports(1_000_000)).toBe(countReports(0));
+describe("the long hunt does not come before", () => {
+  function expectNoLongHunt(model: Model, scenario: Scenario, budget: Partial<Budget>): void {
+    const countReports = (longMoves: number): number => {
+      const run = deciding(model, scenario, { budget: { ...budget, longMoves } });
+      let [next, reports] = [run.next(), 0];
+      for (; next.done !== true; next = run.next()) reports++;
+      expect(next.value.verdicts[0]!.verdict).toBe("holds");
+      return reports;
+    };
+    expect(countReports(1_000_000)).toBe(countReports(0));
+  }
+
+  test("diagrams that decide infinite runs at once", { tags: "long" }, () => {
+    const model = { ...bullyModel, claims: [oneLeadsForGood()] } as unknown as Model;
+    expectNoLongHunt(model, { ...four, crashes: 1 }, withoutBreadth);
+  });
+
+  test("the end of a finite model that is a little too large for the usual share", { tags: "long" }, () => {
+    const model = { ...bullyModel, claims: [always("true", () => true)] } as unknown as Model;
+    const scenario = { ...calmScenario, crashes: 1, restarts: 1 };
+    const plain = Math.ceil(explore(model, scenario).states / 3);
+    expectNoLongHunt(model, scenario, { ...withoutBreadth, plain });
+  });
 });
 
 test.for([

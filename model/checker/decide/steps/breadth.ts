@@ -19,9 +19,14 @@ export function* searchFirstLevels(inquiry: Inquiry, question: Question): Genera
   yield* searchPlainly(inquiry, question, first, { work: workDespiteGrowth / 2 });
 }
 
-/** A finite model gets its verdicts from its own states, which rest on no declaration. */
+/**
+ * A finite model gets its verdicts from its own states, which rest on no declaration. A single question about states and
+ * steps gets a greater share, which still takes less time than the long hunt that would follow.
+ */
 export function* searchIfFinite(inquiry: Inquiry, question: Question): Generator<Progress, void> {
-  if (!(yield* seemsEndless(inquiry, question))) yield* searchFurther(inquiry, question);
+  if (yield* seemsEndless(inquiry, question)) return;
+  const isQuick = !inquiry.isOneOfMany && question.rung.scenario.nodes <= 3 && !question.claims.some(isLiveness);
+  yield* searchFurther(inquiry, question, isQuick ? 4 : 1);
 }
 
 /** It may find a violation, or the end of a long counter. With default bounds it mostly ends. */
@@ -79,15 +84,20 @@ export function* isWorthWhole(inquiry: Inquiry, question: Question): Generator<P
   return inquiry.isOneOfMany ? isEmpty(yield* chooseBounds(inquiry, question)) : yield* seemsFinite(inquiry, question);
 }
 
-/** The second search with the real epochs. */
-export function* searchFurther(inquiry: Inquiry, { rung, claims }: Question): Generator<Progress, void> {
+/**
+ * The second search with the real epochs.
+ *
+ * @param times - how many times its usual share it gets
+ */
+export function* searchFurther(inquiry: Inquiry, { rung, claims }: Question, times = 1): Generator<Progress, void> {
   const { plain, first, workDespiteGrowth, whole } = inquiry.budget;
   const open = inquiry.listUnanswered(rung, claims);
   if (open.length === 0 || plain <= first) return;
   // With more processes, the levels widen too fast for a search to get much deeper.
-  const maxStates = rung.scenario.nodes > 3 && whole > plain ? Math.ceil(plain / 8) : plain;
+  const maxStates =
+    rung.scenario.nodes > 3 && whole > plain ? Math.ceil(plain / 8) : Math.min(times * plain, Math.max(plain, whole));
   // A graph that reaches its limit on states is searched for loops, and one that is given up is not.
-  const work = (open.some(isLiveness) ? 4 : 2) * workDespiteGrowth;
+  const work = (open.some(isLiveness) ? 4 : 2) * times * workDespiteGrowth;
   yield* searchPlainly(inquiry, { rung, claims: open }, maxStates, { work });
 }
 
