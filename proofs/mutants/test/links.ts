@@ -3,7 +3,7 @@
  * comparison from generated states must fail. `npm run mutants:proofs -- 5 raft synod` tries every fifth of
  * Stryker's mutants of two algorithms. The algorithms take turns, and the counts so far are printed as it goes.
  *
- * A whole run takes 40 minutes. Of 2,937 mutants, 1,022 throw or hang. The checker gets 30,000 states of three
+ * A whole run takes about an hour. Of 2,908 mutants, 1,022 throw or hang. The checker gets 30,000 states of three
  * processes and 30 aimed walks to refute a claim. docs/reference/checker/proofs.md has the result.
  */
 import { readFileSync } from "node:fs";
