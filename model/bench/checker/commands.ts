@@ -64,12 +64,16 @@ export const questions: readonly MeasuredCommand[] = [
 }));
 
 /** Whether five processes recover from a crash. Raft with options has too many states: it does not end with four. */
-export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "raft", "paxos", "record-lease"].map(
-  (algorithm) => ({
-    name: `npx interregnum check ${algorithm} --crisis leader-crash --nodes 5 --recovers`,
-    isLong: true,
-  }),
-);
+export const recoveries: readonly MeasuredCommand[] = [
+  "token-ring",
+  "bully",
+  "raft --requests 0",
+  "paxos",
+  "record-lease --requests 0",
+].map((algorithm) => ({
+  name: `npx interregnum check ${algorithm} --crisis leader-crash --nodes 5 --recovers`,
+  isLong: true,
+}));
 
 /** The default algorithm for all terms: one leader per epoch, and recovery. */
 export const inAllTerms: readonly MeasuredCommand[] = ["crash-and-return", "partition", "failing-link"].flatMap(
@@ -185,7 +189,7 @@ export const etcdAdapter = "model/foreign/examples/etcd/adapter";
 export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --version", words: "the start of the program" },
   { name: "npx interregnum check bully --crisis calm", words: "a small check" },
-  { name: "npx interregnum check raft --crisis partition --bound term=2", words: "half a million states" },
+  { name: "npx interregnum check raft --requests 0 --crisis partition --bound term=2", words: "half a million states" },
   { name: etcdCheck, words: "etcd's raft package in Go, with its adapter" },
   ...questions,
   ...recoveries,
@@ -195,7 +199,12 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum", words: "the first screen: 30 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
-  { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
+  {
+    name: "npx interregnum matrix raft-production",
+    words: "one algorithm under its crises",
+    isLong: true,
+    mayBeOpen: true,
+  },
   ...ownMatrices,
   ...trackedChecks,
   ...oneTermChecks,

@@ -56,9 +56,9 @@ const teams = rows.flatMap(({ name, measured }) => {
 });
 for (const { name, alone, speedUp } of teams)
   console.log(`\n${name}: ${speedUp.toFixed(2)} times as fast as ${alone}, by the clock`);
-// The ratio of two noisy times varies so much that a published one needs nine runs.
+// The ratio of two short times varies so much that a published one needs nine runs.
 const turns = wanted.record === true ? Math.max(9, repetitions) : repetitions;
-const spin = hasSpin() ? select(twins).map((twin) => compareWithSpin(twin, turns)) : [];
+const spin = hasSpin() ? select(twins).map((twin) => compareWithSpin(twin, twin.isLong ? repetitions : turns)) : [];
 if (!hasSpin()) console.log("\nSpin is not installed (package spin, and gcc): no comparison");
 const hasAdapter = existsSync(join(packageRoot(), etcdAdapter));
 if (!hasAdapter) console.log(`\n${etcdAdapter} is not built (run the script build beside it): it is not measured`);

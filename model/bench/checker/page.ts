@@ -6,7 +6,7 @@ import { compilerOptions, twins } from "./spin.ts";
 export const shownCommands: readonly string[] = [
   "npx interregnum check bully --crisis calm",
   "npx interregnum check raft --crisis leader-crash --nodes 5 --claim at-most-one-leads",
-  "npx interregnum check raft --crisis leader-crash --nodes 5 --recovers",
+  "npx interregnum check raft --requests 0 --crisis leader-crash --nodes 5 --recovers",
   "npx interregnum",
   "npx interregnum --nodes 4",
   "npx interregnum --nodes 5",
@@ -48,7 +48,7 @@ title: Speed
 
 \`npm run bench\` measures these tables. They were recorded on ${machine}.
 
-All times are seconds of processor time, for all threads together. Other programs on the machine can make a run take 50% longer, so compare only figures of one row.
+All times are seconds of processor time, for all threads together. Other programs on the machine can make a run take 50% longer, and processors of the same name can differ by a factor of two or more. So compare only figures of one row.
 
 ## Commands
 
@@ -95,7 +95,7 @@ function writeTable(titles: readonly string[], rows: readonly (readonly (string 
 
 /** A measured figure with no more digits than the noise allows. */
 export function round(figure: number): string {
-  return figure.toFixed(figure < 1 ? 2 : figure < 10 ? 1 : 0);
+  return figure < 10 ? figure.toFixed(figure < 1 ? 2 : 1) : group(figure);
 }
 
 function group(count: number): string {

@@ -16,6 +16,8 @@ export interface Twin {
   readonly command: string;
   /** Spin's hash table has 2 to this power of slots. */
   readonly bits: number;
+  /** Whether Spin needs minutes, so that the noise of a run is small beside the ratio. */
+  readonly isLong?: boolean;
 }
 
 /** The command that checks the reference model, without its number of processes and its bound. */
@@ -40,6 +42,7 @@ export const twins: readonly Twin[] = [
   },
   {
     name: "Bully, 5 processes",
+    isLong: true,
     promela: bullyPromela(5, 0, 0),
     command: `${checkBully} --crisis calm --nodes 5`,
     bits: 26,
